@@ -18,6 +18,7 @@ import io.fencegate.storage.session.SessionEnd;
 public final class RecoveringLaw implements LineLaw, RequestHandler {
     private final Outlet answers;
     private final Tally tally;
+    private long turnNs;
 
     /**
      * Welcomes nobody.
@@ -34,6 +35,7 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
     public void onHello(
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
         refuse(session, Verdict.RECOVERING, correlationId, WireTemplates.HELLO);
+        session.awaitHelloAgain(turnNs);
     }
 
     @Override
@@ -73,7 +75,7 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
 
     @Override
     public void onTurn(final long nowNs, final long epochNs) {
-        // Nothing here depends on time.
+        turnNs = nowNs;
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class Session {
     private SessionEnd end;
     private long number = FenceTable.NO_SESSION;
     private long clientId;
-    private final long bornNs;
+    private long helloAwaitedNs;
     private long heardNs;
     private long blockedSinceNs = NOT_BLOCKED;
 
@@ -44,7 +44,7 @@ public final class Session {
         this.limits = limits;
         this.prefix = prefix;
         answers = new AnswerQueue(limits.answersPendingMax());
-        bornNs = nowNs;
+        helloAwaitedNs = nowNs;
         heardNs = nowNs;
     }
 
@@ -61,6 +61,15 @@ public final class Session {
         this.number = number;
         this.clientId = clientId;
         state = SessionState.ACTIVE;
+    }
+
+    /**
+     * The client is told to say hello again, and has the whole time for that.
+     *
+     * @param nowNs of the same clock
+     */
+    public void awaitHelloAgain(final long nowNs) {
+        helloAwaitedNs = nowNs;
     }
 
     /**
@@ -123,7 +132,7 @@ public final class Session {
         }
         switch (state) {
             case HELLO_AWAITED:
-                return nowNs - bornNs > limits.answerTimeoutNs() ? SessionEnd.NO_HELLO : null;
+                return nowNs - helloAwaitedNs > limits.answerTimeoutNs() ? SessionEnd.NO_HELLO : null;
             case ACTIVE:
                 return silentNs(nowNs) > limits.sessionTimeoutNs() && answers.size() == 0 ? SessionEnd.SILENT : null;
             case LEAVING:

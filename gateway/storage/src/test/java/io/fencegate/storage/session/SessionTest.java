@@ -25,6 +25,13 @@ class SessionTest {
     }
 
     @Test
+    void whoIsToldToSayHelloAgainHasTheWholeTimeForItAndNoMore() {
+        session.awaitHelloAgain(7);
+        assertNull(session.endDue(BLOCKED_NS + 7));
+        assertEquals(SessionEnd.NO_HELLO, session.endDue(BLOCKED_NS + 8));
+    }
+
+    @Test
     void aWelcomedClientMayBeSilentForTheSessionTimeout() {
         session.welcome(1, 5);
         session.heard(7);

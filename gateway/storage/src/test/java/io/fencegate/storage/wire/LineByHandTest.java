@@ -128,6 +128,11 @@ class LineByHandTest {
             assertEquals(1, recovering.get("templateId"));
             bob.sendOpen("orders", T1, 0);
             assertEquals("RequestRefused MALFORMED", reply(bob).brief(), "nobody was welcomed");
+            while (skippedNs < 2 * fixture.limits.answerTimeoutNs()) {
+                skippedNs += fixture.limits.answerTimeoutNs() / 4;
+                bob.sendHello(1);
+                assertEquals("RequestRefused RECOVERING", reply(bob).brief(), "however long it lasts");
+            }
 
             serve(Durability.PROCESS);
 
