@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.fencegate.app.Await;
+import io.fencegate.app.IgnoredSignals;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,7 @@ class PassedSignalsTest {
     @ParameterizedTest
     @CsvSource({"HUP, 129", "TERM, 143"})
     void aSignalThatComesWhileTheProcessIsStartedReachesIt(final String name, final int exitCode) {
+        assumeFalse(IgnoredSignals.include(exitCode - 128), "SKIPPED: ignored here, as under nohup: SIG" + name);
         final Thread sender = new Thread(() -> signals.onSignal(name));
         final GuardedProcess process = signals.start(() -> {
             sender.start();
