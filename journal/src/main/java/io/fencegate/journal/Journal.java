@@ -281,6 +281,11 @@ public final class Journal implements AutoCloseable {
         return parts.segments().isNextUrgent();
     }
 
+    /** Whether the line has left a segment that is not sealed. @return any thread */
+    public boolean isSealDue() {
+        return parts.segments().isSealDue();
+    }
+
     /** Whether the line will soon wait for segments to be sealed. @return any thread */
     public boolean isSealUrgent() {
         return parts.segments().isSealUrgent();

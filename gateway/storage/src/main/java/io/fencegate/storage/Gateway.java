@@ -32,11 +32,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -63,6 +63,7 @@ public final class Gateway implements AutoCloseable {
     private final GatewayConfig config;
     private final Floor floor;
     private final FailStop failStop;
+    private final Scheduler scheduler;
     private final List<AutoCloseable> diskRunners = new ArrayList<>();
     private Aeron aeron;
     private volatile GatewayErrors errors;
@@ -81,6 +82,7 @@ public final class Gateway implements AutoCloseable {
         this.config = config;
         this.floor = floor;
         this.failStop = failStop;
+        scheduler = new Scheduler(config.threading(), this::onFailure);
     }
 
     /**
@@ -174,7 +176,8 @@ public final class Gateway implements AutoCloseable {
         final Handover replays = new Handover(ReplayAgent.CHANNELS_MAX);
         final Logins logins = new Logins(config.credentials(), counters);
         admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
-        admissionRunner = run(admission, config.threading().admission().get());
+        admissionRunner =
+                scheduler.run(admission, config.threading().admission().get());
 
         // 3. The fence table: its memory is taken now.
         final FenceLimits limits = config.fences();
@@ -189,15 +192,7 @@ public final class Gateway implements AutoCloseable {
         journal = Journal.open(config.journal().withSyncs(config.durability() == Durability.DISK), floor, recovery);
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
         fences.raiseFloor(journal.recovered().floor());
-        report = new RecoveryReport(
-                journal.journalId(),
-                journal.generation(),
-                fences.size(),
-                fences.floor(),
-                journal.recovered().checkpoint().position(),
-                journal.recovered().records(),
-                journal.recoveryNs(),
-                journal.recovered().cut());
+        report = reportRecovery();
 
         // 5. Syncs before anything waits for one, and space for what the line appends before it needs it.
         final AppendedPosition appended = new AppendedPosition();
@@ -214,46 +209,58 @@ public final class Gateway implements AutoCloseable {
         line.serve(new Served(fences, sealer, journal, config.durability(), appended, limits.payloadLengthMax()));
     }
 
+    private RecoveryReport reportRecovery() {
+        return new RecoveryReport(
+                journal.journalId(),
+                journal.generation(),
+                fences.size(),
+                fences.floor(),
+                journal.recovered().checkpoint().position(),
+                journal.recovered().records(),
+                journal.recoveryNs(),
+                journal.recovered().cut());
+    }
+
     private void startKeys(final List<SealKey> keys, final Sealer sealer, final NanoClock clock) {
         final Credentials credentials = config.credentials();
         if (sealer.hasKey() || !credentials.book().isEmpty()) {
-            keyRunner = run(
+            keyRunner = scheduler.run(
                     new KeyAgent(config.keys(), keys, sealer, credentials, counters::countKeyFailure, errors, clock),
                     new SleepingMillisIdleStrategy(KeyAgent.IDLE_MS));
         }
     }
 
     private void startOnDisk(final AppendedPosition appended, final NanoClock clock) {
-        runOnDisk(
-                SyncAgent.ofFences(journal.fenceLog()),
-                config.threading().sync().get());
+        startSync(SyncAgent.ofFences(journal.fenceLog()));
         if (config.durability() == Durability.DISK) {
-            runOnDisk(
-                    SyncAgent.ofRecords(journal, appended, counters::countSync),
-                    config.threading().sync().get());
+            startSync(SyncAgent.ofRecords(journal, appended, counters::countSync));
         }
-        runOnDisk(new SegmentAgent(journal, counters, clock), new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS));
-        runOnDisk(new SealingAgent(journal), new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
-        final AgentRunner checkpoints = run(
+        final SegmentAgent segments = new SegmentAgent(journal, counters, clock);
+        runOnDisk(segments, segments::hasWork, new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS));
+        runOnDisk(new SealingAgent(journal), journal::isSealDue, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
+        final AgentRunner checkpoints = scheduler.run(
                 new CheckpointAgent(journal, config.journal(), counters::countMissedCheckpoint, errors, clock),
                 new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS));
         // One of millions of resources takes long: an interrupt, which closes its files, ends it.
         diskRunners.add(() -> checkpoints.close(CHECKPOINT_END_MS, interrupted -> {}));
     }
 
+    private void startSync(final SyncAgent sync) {
+        runOnDisk(sync, sync::hasWork, config.threading().sync().get());
+    }
+
     private void startReplays(final Handover replays, final Errands errands, final NanoClock clock) {
         final ReplaySource source =
                 new ReplaySource(journal, config.journal().directory(), config.durability(), errors, clock.nanoTime());
-        runOnDisk(
-                new ReplayAgent(source, replays, errands, counters, clock),
-                config.threading().admission().get());
+        final ReplayAgent agent = new ReplayAgent(source, replays, errands, counters, clock);
+        runOnDisk(agent, agent::hasWork, config.threading().admission().get());
     }
 
     private void startLine() {
         if (lineRunner != null) {
             return;
         }
-        lineRunner = run(line, config.threading().line().get());
+        lineRunner = scheduler.runLine(line);
         try {
             admission.listen().get();
         } catch (final ExecutionException refused) {
@@ -274,24 +281,8 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    /** An interrupt closes the file that a thread syncs or reads, so its end is waited for, however long that takes. */
-    private void runOnDisk(final Agent agent, final IdleStrategy idle) {
-        final AgentRunner runner = run(agent, idle);
-        diskRunners.add(() -> runner.close(0, null));
-    }
-
-    private AgentRunner run(final Agent agent, final IdleStrategy idle) {
-        final AgentRunner runner = new AgentRunner(
-                idle, cause -> onAgentError(agent, cause), null, new FailStopAgent(agent, this::onFailure));
-        AgentRunner.startOnThread(runner, config.threading().threads());
-        return runner;
-    }
-
-    private void onAgentError(final Agent agent, final Throwable cause) {
-        // A termination is how the agent ends after the fail-stop was told of it.
-        if (!(cause instanceof AgentTerminationException)) {
-            onFailure(agent.roleName(), cause);
-        }
+    private void runOnDisk(final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle) {
+        diskRunners.add(scheduler.runOnDemand(agent, hasWork, idle));
     }
 
     private void onFailure(final String agent, final Throwable cause) {

@@ -19,12 +19,17 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * How the gateway's threads wait: each agent has one, and asks for its strategy once. Immutable; any thread.
  *
+ * @param mode who looks for the agents' work
+ * @param sleepMaxNs after which an agent that nobody woke has a duty cycle all the same, for what it does by the clock; in
+ *     nanoseconds, positive
  * @param line what the line does when nothing comes
  * @param sync what the agent that syncs does when nothing was appended
  * @param admission what the agents that admit clients, and replay, do when nobody asks
  * @param threads makes the threads; each has one of {@link #NAMES} before it starts
  */
 public record Threading(
+        SchedulerMode mode,
+        long sleepMaxNs,
         Supplier<IdleStrategy> line,
         Supplier<IdleStrategy> sync,
         Supplier<IdleStrategy> admission,
@@ -47,23 +52,35 @@ public record Threading(
             CheckpointAgent.ROLE_NAME,
             KeyAgent.ROLE_NAME);
 
+    private static final long SLEEP_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+
     /** The line shares its core: when nothing comes it backs off, up to a millisecond, so that an idle gateway costs little. */
-    public static final Threading SHARED = new Threading(() -> backoff(1000), () -> backoff(1000), () -> backoff(1000));
+    public static final Threading SHARED = new Threading(
+            SchedulerMode.SHARED,
+            SLEEP_MAX_NS,
+            () -> backoff(1000),
+            () -> backoff(1000),
+            () -> backoff(1000),
+            Thread::new);
 
     /** The line has a core of its own: it spins. */
     public static final Threading DEDICATED =
             new Threading(() -> BusySpinIdleStrategy.INSTANCE, () -> backoff(100), () -> backoff(1000));
 
-    /** Checks that nothing is missing. */
+    /** Checks every value. */
     public Threading {
+        Objects.requireNonNull(mode, "mode");
         Objects.requireNonNull(line, "line");
         Objects.requireNonNull(sync, "sync");
         Objects.requireNonNull(admission, "admission");
         Objects.requireNonNull(threads, "threads");
+        if (sleepMaxNs <= 0) {
+            throw new IllegalArgumentException("out of range: sleepMaxNs=" + sleepMaxNs + " min=1");
+        }
     }
 
     /**
-     * On threads that run wherever the system puts them.
+     * Each agent looks for its own work, on a thread that runs wherever the system puts it.
      *
      * @param line what the line does when nothing comes
      * @param sync what the agent that syncs does when nothing was appended
@@ -73,7 +90,7 @@ public record Threading(
             final Supplier<IdleStrategy> line,
             final Supplier<IdleStrategy> sync,
             final Supplier<IdleStrategy> admission) {
-        this(line, sync, admission, Thread::new);
+        this(SchedulerMode.DEDICATED, SLEEP_MAX_NS, line, sync, admission, Thread::new);
     }
 
     /**
@@ -83,7 +100,7 @@ public record Threading(
      * @return a copy
      */
     public Threading withThreads(final ThreadFactory factory) {
-        return new Threading(line, sync, admission, factory);
+        return new Threading(mode, sleepMaxNs, line, sync, admission, factory);
     }
 
     /**
@@ -93,7 +110,7 @@ public record Threading(
      * @return a copy
      */
     public Threading withLine(final Supplier<IdleStrategy> lineIdles) {
-        return new Threading(lineIdles, sync, admission, threads);
+        return new Threading(mode, sleepMaxNs, lineIdles, sync, admission, threads);
     }
 
     private static IdleStrategy backoff(final long parkMaxUs) {

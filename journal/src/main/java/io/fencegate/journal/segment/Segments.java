@@ -301,6 +301,11 @@ public final class Segments implements AutoCloseable {
         return reserveLength() < length / 4 * 3;
     }
 
+    /** Whether the line has left a segment that is not sealed. @return any thread */
+    public boolean isSealDue() {
+        return current.number() > sync.oldestNumber();
+    }
+
     /** Whether writers will soon wait because too many segments are not sealed yet. @return any thread */
     public boolean isSealUrgent() {
         return current.number() - sync.oldestNumber() > UNSEALED_MAX / 2;

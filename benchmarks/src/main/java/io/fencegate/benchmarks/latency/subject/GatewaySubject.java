@@ -99,7 +99,7 @@ public final class GatewaySubject implements Subject {
                 () -> new BackoffIdleStrategy(1, 1, HOUSEKEEPING_PARK_NS, HOUSEKEEPING_PARK_NS);
         final Supplier<IdleStrategy> sync =
                 config.durability() == Durability.DISK ? Threading.DEDICATED.sync() : housekeeping;
-        return new Threading(() -> gate, sync, housekeeping, work -> {
+        return new Threading(() -> gate, sync, housekeeping).withThreads(work -> {
             final Thread thread = new Thread(work);
             threads.add(thread);
             return thread;

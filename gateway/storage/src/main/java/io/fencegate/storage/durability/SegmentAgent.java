@@ -23,6 +23,8 @@ public final class SegmentAgent implements Agent {
     private final Journal journal;
     private final JournalTally tally;
     private final NanoClock clock;
+    private volatile long positionTended;
+    private volatile long syncedPositionTold;
 
     /**
      * Tends one journal.
@@ -42,8 +44,18 @@ public final class SegmentAgent implements Agent {
         Background.enter(REST_US, journal::isSegmentUrgent);
     }
 
+    /** Whether the journal has moved since the last duty cycle, or lacks space. Any thread. @return false if it is at rest */
+    public boolean hasWork() {
+        return journal.position() != positionTended
+                || journal.syncedPosition() != syncedPositionTold
+                || journal.isSegmentUrgent()
+                || journal.isDiskFull();
+    }
+
     @Override
     public int doWork() {
+        positionTended = journal.position();
+        syncedPositionTold = journal.syncedPosition();
         final int work = journal.tend(clock.nanoTime());
         tally.journal(
                 journal.position(),

@@ -48,9 +48,14 @@ public final class SyncAgent implements Agent {
         return new SyncAgent(RECORDS_ROLE_NAME, new Records(journal, appended, synced));
     }
 
+    /** Whether something was appended that is not on disk. Any thread. @return true until it is */
+    public boolean hasWork() {
+        return stream.synced() < stream.appended();
+    }
+
     @Override
     public int doWork() {
-        if (stream.synced() >= stream.appended()) {
+        if (!hasWork()) {
             return 0;
         }
         stream.sync();

@@ -29,6 +29,11 @@ public final class Handover {
         return channelsMax;
     }
 
+    /** Whether a client came that was not taken yet. Any thread. @return true until it is */
+    public boolean hasAdmitted() {
+        return !admitted.isEmpty();
+    }
+
     /** A client that came. The serving agent's thread. @return or null */
     public ClientChannel pollAdmitted() {
         return admitted.poll();

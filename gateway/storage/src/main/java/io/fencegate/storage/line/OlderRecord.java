@@ -49,7 +49,7 @@ final class OlderRecord {
                 && record.locator() == wanted.locator();
     }
 
-    /** The line's thread: whether the record was looked for. */
+    /** Any thread: whether the record was looked for. */
     boolean isFetched() {
         return state.getAcquire() != WANTED;
     }

@@ -81,6 +81,16 @@ public final class OlderRecords {
         first = first == session ? null : first;
     }
 
+    /** Whether the line waits for a record. Any thread. @return true until all were looked for */
+    public boolean isAnyWanted() {
+        for (final OlderRecord place : places) {
+            if (!place.isFetched()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Brings what is wanted. The replay agent's thread.
      *

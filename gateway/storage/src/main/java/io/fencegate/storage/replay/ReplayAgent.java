@@ -37,6 +37,7 @@ public final class ReplayAgent implements Agent {
     private final Errands errands;
     private final GatewayCounters counters;
     private final NanoClock clock;
+    private volatile boolean hasClients;
     private long replays;
     private boolean isBusy;
 
@@ -68,6 +69,11 @@ public final class ReplayAgent implements Agent {
         Background.enter(REST_US, () -> false);
     }
 
+    /** Whether a client is there or has come, or the line wants a record. Any thread. @return false if nobody waits */
+    public boolean hasWork() {
+        return hasClients || handover.hasAdmitted() || errands.older().isAnyWanted();
+    }
+
     @Override
     public int doWork() {
         if (!isBusy) {
@@ -77,6 +83,7 @@ public final class ReplayAgent implements Agent {
         source.tend(nowNs);
         final int work = fetch() + admitClient() + serveClients(nowNs);
         isBusy = work > 0;
+        hasClients = !clients.isEmpty();
         return work;
     }
 

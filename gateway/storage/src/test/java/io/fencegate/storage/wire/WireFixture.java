@@ -28,7 +28,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /** A media driver, and a gateway that can be closed and launched again on the same journal. */
-final class WireFixture implements AutoCloseable {
+public final class WireFixture implements AutoCloseable {
     static final long T1 = Token.of(1, 1);
     static final long T2 = Token.of(1, 2);
     static final long T3 = Token.of(2, 1);
@@ -155,7 +155,8 @@ final class WireFixture implements AutoCloseable {
         return client;
     }
 
-    static void await(final String what, final BooleanSupplier condition) {
+    /** Waits until something holds, and not for ever. */
+    public static void await(final String what, final BooleanSupplier condition) {
         final IdleStrategy idle = idle();
         final long deadline = System.nanoTime() + DEADLINE_NS;
         while (!condition.getAsBoolean()) {
@@ -167,7 +168,7 @@ final class WireFixture implements AutoCloseable {
     }
 
     /** Leaves the cores to those that are waited for. */
-    static IdleStrategy idle() {
+    public static IdleStrategy idle() {
         return new BackoffIdleStrategy(0, 10, 1_000, 100_000);
     }
 
