@@ -37,6 +37,10 @@ record Line(
         HOLD_BACK,
         /** What was held back arrives, and is answered. */
         DELIVER,
+        /** An open is sent and read by the gateway; the story goes on without its answer. */
+        SEND,
+        /** The answer to the open that was sent comes. */
+        HEAR,
         /** Asked and done, and the answer is lost on the way. */
         LOSE_ANSWER,
         /** It just happens. */

@@ -42,7 +42,7 @@ final class Recorder {
     private final History history;
     private final Stage stage;
     private final PayloadCrc crc = new PayloadCrc();
-    private final Map<Call, Long> held = new HashMap<>();
+    private final Map<Call, Long> underWay = new HashMap<>();
     private final Map<String, Long> waits = new HashMap<>();
     private long opLast;
 
@@ -68,12 +68,12 @@ final class Recorder {
         return opLast;
     }
 
-    void onHeldBack(final Call call, final long op) {
-        held.put(call, op);
+    void onUnderWay(final Call call, final long op) {
+        underWay.put(call, op);
     }
 
-    long delivered(final Call call) {
-        return held.remove(call);
+    long answered(final Call call) {
+        return underWay.remove(call);
     }
 
     void onTold(final Call call, final long op, final Told told) {

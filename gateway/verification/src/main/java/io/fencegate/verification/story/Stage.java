@@ -2,6 +2,7 @@ package io.fencegate.verification.story;
 
 import io.fencegate.verification.history.History;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A world in which a story is played: a sequencer, a gateway, and actors who appear when they act first. It tells what its
@@ -39,6 +40,14 @@ public interface Stage extends AutoCloseable {
      * @param call what it asks, of the gateway
      */
     void loseAnswer(Call call);
+
+    /**
+     * An actor opens, and waits until the gateway has read that, but not for the answer.
+     *
+     * @param call an open
+     * @return what waits for the answer, once
+     */
+    Supplier<Told> sendOpen(Call call);
 
     /**
      * Something happens.

@@ -35,6 +35,9 @@ import java.util.regex.Pattern;
  *   hold back: A write 2 "y"                     it arrives later, by
  *   deliver: A write 2 "y" -> STALE_TOKEN fence=34
  *   lose the answer: A write 2 "y"               it is done, and A does not hear of it
+ *   send: A open                                 the gateway reads it, and its answer comes later, by
+ *   hear: A open -> OPENED
+ *   the disk stalls, the disk goes on            in between no fence is synced
  *   A pauses, A resumes, A crashes
  *   A2 gets the ticket of A                      a further process of the same holder
  *   M forges orders token=33+1 seal=A            with A's seal; without seal=, with one that it guessed
@@ -59,8 +62,17 @@ public final class StoryParser {
     private static final String ARROW = "->";
     private static final String ACTOR = "([A-Z]\\w*)";
     private static final Map<String, List<Turn.Kind>> TURNS = turns();
-    private static final Map<String, Manner> MANNERS =
-            Map.of("hold back", Manner.HOLD_BACK, "deliver", Manner.DELIVER, "lose the answer", Manner.LOSE_ANSWER);
+    private static final Map<String, Manner> MANNERS = Map.of(
+            "hold back",
+            Manner.HOLD_BACK,
+            "deliver",
+            Manner.DELIVER,
+            "lose the answer",
+            Manner.LOSE_ANSWER,
+            "send",
+            Manner.SEND,
+            "hear",
+            Manner.HEAR);
     private static final String DAMAGED = "crc=bad";
     private static final Set<String> VALUES = Set.of("token", "ttl", "wait", "seal", "crc");
 
@@ -173,7 +185,10 @@ public final class StoryParser {
         if (resource.isEmpty()) {
             throw flaw("no resource was named yet");
         }
-        final boolean isAnswered = manner == Manner.ASK || manner == Manner.DELIVER;
+        if ((manner == Manner.SEND || manner == Manner.HEAR) && kind != Call.Kind.OPEN) {
+            throw flaw("only an open waits for the disk");
+        }
+        final boolean isAnswered = manner == Manner.ASK || manner == Manner.DELIVER || manner == Manner.HEAR;
         if (isAnswered != (sides.length == 2)) {
             throw flaw(isAnswered ? "what is answered?" : "nobody hears an answer here");
         }
@@ -255,6 +270,8 @@ public final class StoryParser {
         turns.put("gateway stops", List.of(Turn.Kind.GATEWAY_STOPS));
         turns.put("gateway starts", List.of(Turn.Kind.GATEWAY_STARTS));
         turns.put("gateway restarts", List.of(Turn.Kind.GATEWAY_STOPS, Turn.Kind.GATEWAY_STARTS));
+        turns.put("the disk stalls", List.of(Turn.Kind.DISK_STALLS));
+        turns.put("the disk goes on", List.of(Turn.Kind.DISK_GOES_ON));
         turns.put("no fence fits any more", List.of(Turn.Kind.FENCES_FILL_DISK));
         turns.put("sequencer stops", List.of(Turn.Kind.SEQUENCER_STOPS));
         turns.put("sequencer starts", List.of(Turn.Kind.SEQUENCER_STARTS));

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +25,7 @@ public final class StoryPlayer {
     private final Recorder recorder;
     private final TokenNames names = new TokenNames();
     private final Map<String, Map<String, Long>> granted = new HashMap<>();
+    private final Map<Call, Supplier<Told>> answers = new HashMap<>();
     private final Set<String> paused = new HashSet<>();
     private List<Journaled> journal;
 
@@ -63,7 +65,7 @@ public final class StoryPlayer {
             case JOURNAL -> compareJournal(line);
             case HOLD_BACK -> {
                 final Call call = call(line);
-                recorder.onHeldBack(call, recorder.onCall(call));
+                recorder.onUnderWay(call, recorder.onCall(call));
                 stage.holdBack(call);
             }
             case LOSE_ANSWER -> {
@@ -74,7 +76,19 @@ public final class StoryPlayer {
             }
             case DELIVER -> {
                 final Call call = call(line);
-                hear(line, call, recorder.delivered(call), stage.deliver(call));
+                hear(line, call, recorder.answered(call), stage.deliver(call));
+            }
+            case SEND -> {
+                final Call call = call(line);
+                recorder.onUnderWay(call, recorder.onCall(call));
+                answers.put(call, stage.sendOpen(call));
+            }
+            case HEAR -> {
+                final Call call = call(line);
+                if (!answers.containsKey(call)) {
+                    throw new StoryException(line.place(), "that was not sent");
+                }
+                hear(line, call, recorder.answered(call), answers.remove(call).get());
             }
             case ASK -> {
                 final Call call = call(line);

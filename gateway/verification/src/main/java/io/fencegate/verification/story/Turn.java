@@ -34,6 +34,10 @@ public record Turn(Kind kind, String actor, String other, String resource, long 
         GATEWAY_STOPS,
         /** It is started again on its journal. */
         GATEWAY_STARTS,
+        /** The gateway's disk finishes no sync. */
+        DISK_STALLS,
+        /** It does again. */
+        DISK_GOES_ON,
         /** Others raise fences on the full disk until none fits any more. */
         FENCES_FILL_DISK,
         /** The sequencer, all of it, is killed. */

@@ -42,16 +42,17 @@ public final class SmallParts {
     /** A gateway with its journal in this directory. */
     public static GatewayConfig gateway(
             final String aeronDirectoryName, final Endpoints endpoints, final Path journal, final SealKey.Source keys) {
-        return gateway(aeronDirectoryName, endpoints, journal, keys, 1 << 20);
+        return gateway(aeronDirectoryName, endpoints, journal, keys, 1 << 20, Threading.SHARED);
     }
 
-    /** A gateway that leaves so many bytes of its disk alone. */
+    /** A gateway that leaves so many bytes of its disk alone, on these threads. */
     public static GatewayConfig gateway(
             final String aeronDirectoryName,
             final Endpoints endpoints,
             final Path journal,
             final SealKey.Source keys,
-            final long freeFloorBytes) {
+            final long freeFloorBytes,
+            final Threading threading) {
         return new GatewayConfig(
                 aeronDirectoryName,
                 endpoints,
@@ -59,7 +60,7 @@ public final class SmallParts {
                 Durability.PROCESS,
                 new FenceLimits(1 << 10, 1 << 16, 1 << 16),
                 SessionLimits.DEFAULT,
-                Threading.SHARED,
+                threading,
                 keys,
                 CredentialBook.NONE);
     }

@@ -116,6 +116,8 @@ final class UntrueStoryTest {
                 "A write 1 \"a\" colour=red -> ACCEPTED",
                 "A write 1 2 \"a\" -> ACCEPTED",
                 "gateway burns",
+                "send: A write 2 \"b\"",
+                "hear: A open -> OPENED",
                 "A write 1 \"a\" token=99 -> ACCEPTED",
                 "A pauses\nA write 2 \"b\" -> ACCEPTED",
                 "journal\n"

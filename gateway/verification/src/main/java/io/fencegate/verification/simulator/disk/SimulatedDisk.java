@@ -37,6 +37,7 @@ public final class SimulatedDisk {
     long slotPositionOnDisk;
     long positionOnDisk;
     boolean isMade;
+    private boolean isStalled;
 
     /**
      * An empty directory.
@@ -69,6 +70,16 @@ public final class SimulatedDisk {
         copy.slotPositionOnDisk = slotPosition;
         copy.positionOnDisk = positionOnDisk;
         return copy;
+    }
+
+    /** It begins no sync from now on, or does again. @param stalls true until further notice */
+    public void stall(final boolean stalls) {
+        isStalled = stalls;
+    }
+
+    /** Whether a sync has to wait. @return true while it stalls */
+    public boolean isStalled() {
+        return isStalled;
     }
 
     /** Identity of the journal. @return random, for life */

@@ -273,7 +273,7 @@ public final class SimulatedGateway extends Actor {
     }
 
     private void syncIfDue() {
-        if (!isServing || isSyncing || !journal.isSyncDue()) {
+        if (!isServing || isSyncing || disk.isStalled() || !journal.isSyncDue()) {
             return;
         }
         isSyncing = true;

@@ -16,6 +16,7 @@ import io.fencegate.verification.story.Told;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The shipped fence table with a journal that is a list: decide, journal, remember. One thread. */
@@ -55,24 +56,34 @@ final class LawGateway implements AutoCloseable {
         return journal;
     }
 
-    Told open(final Grant grant, final long session) {
+    /** Raises the fence now; the open is decided when its answer is asked for. */
+    Supplier<Told> open(final Grant grant, final long session) {
         name(grant.resource()).grant(grant.token(), grant.clientId(), grant.seal());
         final boolean isSealed = sealer.verifies(
                 grant.seal(), grant.token(), grant.clientId(), open.nameBuffer(), open.nameOffset(), open.nameLength());
         final Verdict verdict = table.checkOpen(open, isSealed, hasSpaceForFences);
-        int handle = table.find(open);
+        final int handle = table.find(open);
         if (verdict != Verdict.OPENED) {
             final boolean tellsFence = verdict == Verdict.STALE_TOKEN || verdict == Verdict.NOT_OWNER;
-            return tellsFence ? fenced(verdict, handle) : Told.of(verdict);
+            final Told refusal = tellsFence ? fenced(verdict, handle) : Told.of(verdict);
+            return () -> refusal;
         }
         if (handle != FenceTable.NO_HANDLE && table.token(handle) == grant.token()) {
             table.suspend(handle, session);
         } else {
-            handle = table.raise(open);
+            table.raise(open);
             journal.add(new Journaled(
                     grant.resource(), grant.token(), grant.clientId(), 0, "", generation, journal.size() + 1L));
         }
+        return () -> answerOpen(grant, session);
+    }
+
+    private Told answerOpen(final Grant grant, final long session) {
+        final int handle = table.find(name(grant.resource()));
         final Verdict answer = table.opened(handle, grant.token(), grant.clientId(), session);
+        if (answer != Verdict.OPENED) {
+            return fenced(answer, handle);
+        }
         table.lastRecord(handle, record);
         return Told.of(answer)
                 .fact("sequence", table.sequenceLast(handle))

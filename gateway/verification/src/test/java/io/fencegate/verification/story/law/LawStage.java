@@ -71,15 +71,25 @@ public final class LawStage implements Stage {
         prepare(call).get();
     }
 
+    @Override
+    public Supplier<Told> sendOpen(final Call call) {
+        return gateway.open(grant(call), sessionOf(call));
+    }
+
+    private long sessionOf(final Call call) {
+        return sessions.computeIfAbsent(call.actor(), any -> ++sessionLast);
+    }
+
     /** Who says it, and in which session, is settled when it is sent. */
     private Supplier<Told> prepare(final Call call) {
         final Told unanswered = Told.of(Told.UNANSWERED);
         if (call.kind().isForSequencer()) {
             return () -> sequencer.isUp() && !cutOff.contains(call.actor()) ? ask(call) : unanswered;
         }
-        final long session = sessions.computeIfAbsent(call.actor(), any -> ++sessionLast);
+        final long session = sessionOf(call);
         return switch (call.kind()) {
-            case OPEN -> () -> gateway.isUp() ? gateway.open(grant(call), session) : unanswered;
+            case OPEN ->
+                () -> gateway.isUp() ? gateway.open(grant(call), session).get() : unanswered;
             case WRITE -> () -> gateway.isUp() ? gateway.write(call, session) : unanswered;
             default -> () -> gateway.isUp() ? gateway.read(call.resource()) : unanswered;
         };
@@ -109,6 +119,9 @@ public final class LawStage implements Stage {
             case GETS_TICKET -> {
                 clientIds.put(turn.actor(), clientId(turn.other()));
                 tickets.put(turn.actor(), new HashMap<>(ticketsOf(turn.other())));
+            }
+            case DISK_STALLS, DISK_GOES_ON -> {
+                // There is no disk: an open is answered when the story hears it.
             }
             case FORGES -> forge(turn);
             case CUT -> cutOff.add(turn.actor());

@@ -1,10 +1,12 @@
 package io.fencegate.verification.story.real;
 
 import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Publication;
 import io.aeron.Subscription;
+import io.aeron.driver.status.StreamCounter;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.HelloEncoder;
@@ -20,8 +22,11 @@ import io.fencegate.verification.story.Call;
 import io.fencegate.verification.story.Told;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 
 /** Speaks the wire by hand, one request at a time: it says what no library would say, and when none would. */
 final class HandPen implements GatewayPen {
@@ -54,6 +59,29 @@ final class HandPen implements GatewayPen {
 
     @Override
     public Told open(final Grant grant) {
+        return opened(grant, ask(encodeOpen(grant)));
+    }
+
+    /** Opens, and waits until the gateway has read that. @return what waits for the answer */
+    Supplier<Told> sendOpen(final Grant grant) {
+        send(encodeOpen(grant));
+        Deadline.await("an open is read", this::isAllRead);
+        return () -> opened(grant, hear());
+    }
+
+    /** The gateway has the same media driver, whichever way requests take. */
+    private boolean isAllRead() {
+        final CountersReader counters = aeron.countersReader();
+        final MutableBoolean isRead = new MutableBoolean();
+        counters.forEach(
+                (id, typeId, key, label) -> isRead.value |= typeId == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID
+                        && key.getInt(StreamCounter.SESSION_ID_OFFSET) == requests.sessionId()
+                        && key.getInt(StreamCounter.STREAM_ID_OFFSET) == REQUEST_STREAM_ID
+                        && counters.getCounterValue(id) == requests.position());
+        return isRead.get();
+    }
+
+    private int encodeOpen(final Grant grant) {
         connect();
         final byte[] name = grant.resource().getBytes(StandardCharsets.UTF_8);
         final OpenEncoder open = new OpenEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -62,7 +90,10 @@ final class HandPen implements GatewayPen {
                 .clientId(grant.clientId())
                 .seal(grant.seal())
                 .putResource(name, 0, name.length);
-        final WireReply answer = ask(MessageHeaderEncoder.ENCODED_LENGTH + open.encodedLength());
+        return MessageHeaderEncoder.ENCODED_LENGTH + open.encodedLength();
+    }
+
+    private Told opened(final Grant grant, final WireReply answer) {
         if (answer.handle() >= 0) {
             handles.put(grant.resource(), answer.handle());
         }
@@ -135,8 +166,16 @@ final class HandPen implements GatewayPen {
     }
 
     private WireReply ask(final int length) {
-        reply = null;
+        send(length);
+        return hear();
+    }
+
+    private void send(final int length) {
         Deadline.await("a request is taken", () -> offer(length));
+    }
+
+    private WireReply hear() {
+        reply = null;
         Deadline.await("a request is answered", () -> answers.poll(assembler, 1) >= 0 && reply != null);
         return reply;
     }

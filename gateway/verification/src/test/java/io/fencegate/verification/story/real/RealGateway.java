@@ -4,6 +4,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
+import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.verification.parts.SmallParts;
 import io.fencegate.verification.story.JournalText;
@@ -25,6 +26,7 @@ final class RealGateway implements AutoCloseable {
     private final Path directory;
     private final SealKey.Source keys;
     private final boolean hasSpace;
+    private final Threading threading;
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private Gateway gateway;
 
@@ -33,7 +35,9 @@ final class RealGateway implements AutoCloseable {
             final Endpoints endpoints,
             final Path directory,
             final SealKey.Source keys,
-            final boolean hasSpace) {
+            final boolean hasSpace,
+            final Threading threading) {
+        this.threading = threading;
         this.hasSpace = hasSpace;
         this.aeronDirectoryName = aeronDirectoryName;
         this.endpoints = endpoints;
@@ -51,7 +55,7 @@ final class RealGateway implements AutoCloseable {
         final long freeFloorBytes =
                 hasSpace ? 1 << 20 : 2 * directory.getParent().toFile().getUsableSpace();
         gateway = Gateway.launch(
-                SmallParts.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes)
+                SmallParts.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes, threading)
                         .withFences(new FenceLimits(Story.RESOURCES_MAX, NAME_BYTES, Story.PAYLOAD_LENGTH_MAX)),
                 (agent, cause) -> failures.add(cause));
     }

@@ -7,6 +7,7 @@ import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.Threading;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
@@ -47,6 +49,7 @@ final class RealStage implements Stage {
     private final RealWorld world;
     private final RealSequencer sequencer;
     private final RealGateway gateway;
+    private final SyncStall stall = new SyncStall();
     private final GatewayWay way;
     private final String prefix;
     private final Map<String, Long> clientIds = new HashMap<>();
@@ -70,7 +73,8 @@ final class RealStage implements Stage {
                 way.endpoints(),
                 world.directory().resolve("journal-" + prefix.replace('/', '-')),
                 keys,
-                story.hasSpace());
+                story.hasSpace(),
+                story.hasTurn(Turn.Kind.DISK_STALLS) ? stall.threading() : Threading.SHARED);
         observer = connect(0x0B5E_7E37L, sequencer.ingressEndpoints(), PATIENT);
     }
 
@@ -108,6 +112,15 @@ final class RealStage implements Stage {
     }
 
     @Override
+    public Supplier<Told> sendOpen(final Call call) {
+        final RealActor actor = actor(call.actor());
+        if (actor.pen() instanceof HandPen hand) {
+            return hand.sendOpen(actor.ticket(prefix + call.resource(), call.token()));
+        }
+        throw new IllegalArgumentException("only a story that is told by hand can play this: call=" + call);
+    }
+
+    @Override
     public void happen(final Turn turn) {
         switch (turn.kind()) {
             case PAUSES, RESUMES -> {
@@ -139,6 +152,8 @@ final class RealStage implements Stage {
                 actors.values().forEach(actor -> actor.pen().onGatewayStopped());
             }
             case GATEWAY_STARTS -> gateway.start();
+            case DISK_STALLS -> stall.begin();
+            case DISK_GOES_ON -> stall.end();
             case FENCES_FILL_DISK -> fillDisk();
             case SEQUENCER_STOPS -> sequencer.stop();
             case SEQUENCER_STARTS -> sequencer.start();
@@ -183,6 +198,7 @@ final class RealStage implements Stage {
         final List<AutoCloseable> all = new ArrayList<>(actors.values());
         all.addAll(relays.values());
         all.add(observer);
+        all.add(stall::end);
         all.add(gateway);
         if (!world.isShared(sequencer)) {
             all.add(sequencer);

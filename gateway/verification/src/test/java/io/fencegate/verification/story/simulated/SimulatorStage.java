@@ -39,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -149,6 +150,16 @@ final class SimulatorStage implements Stage {
     }
 
     @Override
+    public Supplier<Told> sendOpen(final Call call) {
+        final SimulatedPerson person = person(call.actor());
+        final Request open = request(person, call);
+        open.connection().requests().send(open);
+        // Longer than any way and any turn of the gateway.
+        pass(100 * MILLI_NS);
+        return () -> hear(person, call);
+    }
+
+    @Override
     public void happen(final Turn turn) {
         switch (turn.kind()) {
             case PAUSES -> person(turn.actor()).pause(EVER_NS);
@@ -162,6 +173,8 @@ final class SimulatorStage implements Stage {
                 clientIds.put(turn.actor(), clientId(turn.other()));
                 person(turn.other()).tickets().values().forEach(person(turn.actor())::keep);
             }
+            case DISK_STALLS -> gateway.disk().stall(true);
+            case DISK_GOES_ON -> gateway.disk().stall(false);
             case FORGES -> forge(turn);
             case CUT -> {
                 cluster.nodes().forEach(node -> network.cut(person(turn.actor()), node, CUT_NS));
@@ -347,6 +360,10 @@ final class SimulatorStage implements Stage {
 
     private Told send(final SimulatedPerson person, final Request request, final Call call) {
         request.connection().requests().send(request);
+        return hear(person, call);
+    }
+
+    private Told hear(final SimulatedPerson person, final Call call) {
         final Reply[] reply = new Reply[1];
         final long giveUpNs = agenda.nowNs() + TIMES.callTimeoutNs();
         await(() -> {
