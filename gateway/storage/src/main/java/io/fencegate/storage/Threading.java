@@ -1,5 +1,6 @@
 package io.fencegate.storage;
 
+import io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy;
 import io.fencegate.storage.admission.AdmissionAgent;
 import io.fencegate.storage.durability.CheckpointAgent;
 import io.fencegate.storage.durability.SealingAgent;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -114,7 +114,6 @@ public record Threading(
     }
 
     private static IdleStrategy backoff(final long parkMaxUs) {
-        return new BackoffIdleStrategy(
-                10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(parkMaxUs));
+        return new AdaptiveBackoffIdleStrategy(TimeUnit.MICROSECONDS.toNanos(parkMaxUs));
     }
 }

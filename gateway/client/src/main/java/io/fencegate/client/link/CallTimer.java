@@ -1,9 +1,9 @@
 package io.fencegate.client.link;
 
 import io.fencegate.client.session.PatientClock;
+import io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -13,12 +13,9 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>The client's thread.
  */
 public final class CallTimer {
-    private static final long SPINS_MAX = 10;
-    private static final long YIELDS_MAX = 20;
-    private static final long PARK_MIN_NS = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long PARK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final IdleStrategy idleStrategy = new BackoffIdleStrategy(SPINS_MAX, YIELDS_MAX, PARK_MIN_NS, PARK_MAX_NS);
+    private final IdleStrategy idleStrategy = new AdaptiveBackoffIdleStrategy(PARK_MAX_NS);
     private final PatientClock clock = new PatientClock(System.nanoTime());
     private final IntSupplier aside;
     private long deadlineNs;
