@@ -17,8 +17,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The short form of {@code chaos floods}: what depends on no clock. */
-class FloodsTest {
+/**
+ * The short form of {@code chaos floods}: verdicts, journal and memory, and a neighbour that is not starved. It runs behind all
+ * other tests, and alone: what they begin or end between two blocks would be taken for the flood's doing.
+ */
+class FloodsIT {
     private static final long BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     /** Opens of what a flood needs, and in each of a few seconds as many refusals as are journaled of all resources. */
@@ -40,6 +43,7 @@ class FloodsTest {
         try (Stage stage = Stage.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(stage)) {
             refusal = lendCores(gateway);
+            gateway.warmUp();
             for (final Flood flood : Flood.values()) {
                 rows.put(flood, gateway.endure(flood, 1, BLOCK_NS));
             }
@@ -57,7 +61,7 @@ class FloodsTest {
         assertRefused(Verdict.SEQUENCE_GAP, rows.get(Flood.GAPS));
 
         assumeTrue(refusal.isEmpty(), () -> "SKIPPED, what the neighbour feels: " + refusal.get());
-        rows.values().forEach(FloodsTest::assertUnharmed);
+        rows.values().forEach(FloodsIT::assertUnharmed);
     }
 
     private static void assertUnharmed(final FloodRow row) {
