@@ -52,7 +52,8 @@ public record Threading(
             CheckpointAgent.ROLE_NAME,
             KeyAgent.ROLE_NAME);
 
-    private static final long SLEEP_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    /** As often as a full disk is asked for space again. */
+    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The line shares its core: when nothing comes it backs off, up to a millisecond, so that an idle gateway costs little. */
     public static final Threading SHARED = new Threading(

@@ -44,12 +44,11 @@ public final class SegmentAgent implements Agent {
         Background.enter(REST_US, journal::isSegmentUrgent);
     }
 
-    /** Whether the journal has moved since the last duty cycle, or lacks space. Any thread. @return false if it is at rest */
+    /** Whether the journal has moved since the last duty cycle, or soon lacks space. Any thread. @return false if it is at rest */
     public boolean hasWork() {
         return journal.position() != positionTended
                 || journal.syncedPosition() != syncedPositionTold
-                || journal.isSegmentUrgent()
-                || journal.isDiskFull();
+                || journal.isSegmentUrgent();
     }
 
     @Override
