@@ -33,7 +33,8 @@ public final class Settings {
             "threads.mode",
             "shared",
             Readers.choice(ThreadsMode.class),
-            "shared: the threads share their cores with others; dedicated: the line has a core of its own, of 4 or"
+            "shared: the threads share their cores with others, and sleep until the line has work for them;"
+                    + " dedicated: the line has a core of its own, of 4 or"
                     + " more");
 
     /** What a thread does when there is no work. */
