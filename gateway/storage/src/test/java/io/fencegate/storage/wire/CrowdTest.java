@@ -5,6 +5,7 @@ import static io.fencegate.storage.wire.WireFixture.T1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
@@ -36,7 +37,8 @@ class CrowdTest {
 
     @BeforeEach
     void start() throws Exception {
-        fixture = new WireFixture(directory);
+        // On one thread a driver reads a datagram for each look at all its logs: too few for so many heartbeats.
+        fixture = new WireFixture(directory, ThreadingMode.DEDICATED);
         fixture.limits = new SessionLimits(OVER_IPC + OVER_UDP + 1, 8, 60_000_000_000L, 30_000_000_000L, 2);
         fixture.launch();
         alice = fixture.welcomed(ALICE);

@@ -3,6 +3,7 @@ package io.fencegate.storage.wire;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.login.CredentialBook;
@@ -61,7 +62,15 @@ public final class WireFixture implements AutoCloseable {
 
     /** With a driver in this process. */
     WireFixture(final Path directory) throws IOException {
-        this(directory, driver(directory), directory.resolve("driver").toString());
+        this(directory, ThreadingMode.SHARED);
+    }
+
+    /** With a driver in this process, on such threads. */
+    WireFixture(final Path directory, final ThreadingMode driverThreads) throws IOException {
+        this(
+                directory,
+                driver(directory, driverThreads),
+                directory.resolve("driver").toString());
     }
 
     /** With a driver that runs, or will in a moment. */
@@ -81,11 +90,14 @@ public final class WireFixture implements AutoCloseable {
         }
     }
 
-    private static MediaDriver driver(final Path directory) {
+    private static MediaDriver driver(final Path directory, final ThreadingMode threads) {
         return MediaDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(directory.resolve("driver").toString())
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new BackoffIdleStrategy(10, 20, 1_000, 100_000))
+                .threadingMode(threads)
+                .sharedIdleStrategy(driverIdle())
+                .conductorIdleStrategy(driverIdle())
+                .senderIdleStrategy(driverIdle())
+                .receiverIdleStrategy(driverIdle())
                 .termBufferSparseFile(true)
                 // A test machine that stands still for some seconds is no lost client.
                 .clientLivenessTimeoutNs(60_000_000_000L)
@@ -94,6 +106,10 @@ public final class WireFixture implements AutoCloseable {
                 .ipcTermBufferLength(1 << 20)
                 .dirDeleteOnStart(true)
                 .errorHandler(ignored -> {}));
+    }
+
+    private static IdleStrategy driverIdle() {
+        return new AdaptiveBackoffIdleStrategy(100_000);
     }
 
     WireFixture launch() {
