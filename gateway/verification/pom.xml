@@ -116,6 +116,8 @@
                         </goals>
                         <configuration>
                             <forkCount>1</forkCount>
+                            <!-- Behind each flood the driver has to notice that its clients are gone: by default that takes seconds. -->
+                            <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -Xmx1g -Daeron.timer.interval=100ms</argLine>
                         </configuration>
                     </execution>
                 </executions>
