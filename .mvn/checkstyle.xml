@@ -48,6 +48,11 @@
             <property name="id" value="parameters"/>
             <property name="query" value="//METHOD_DEF[./IDENT[starts-with(@text, 'on')]] | //METHOD_DEF[./IDENT[starts-with(@text, 'on')]]//*"/>
         </module>
+        <module name="SuppressionXpathSingleFilter">
+            <!-- A record that gains a component keeps its released constructor, also with up to 9 parameters. -->
+            <property name="id" value="parameters"/>
+            <property name="query" value="//RECORD_DEF[./IDENT[@text='ClientConfig']]/OBJBLOCK/CTOR_DEF/IDENT"/>
+        </module>
         <module name="ParameterNumber">
             <property name="id" value="parametersOfCallbacks"/>
             <property name="max" value="9"/>

@@ -44,7 +44,6 @@
         <dependency>
             <groupId>io.aeron</groupId>
             <artifactId>aeron-driver</artifactId>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <!-- The tests' scripted gateway uses the real fence table. -->

@@ -22,24 +22,11 @@ public final class AdaptiveBackoffIdleStrategy implements IdleStrategy {
     /** Spins in the place of the yields: about as long as those take on a free core. */
     static final int SPINS_WITHOUT_YIELDS_MAX = 100;
 
-    /** A yield that takes longer has cost a time slice. */
-    static final long DEAR_NS = TimeUnit.MICROSECONDS.toNanos(500);
-
-    /** So many cheap yields make up for a dear one, as a compiler or a collection causes it now and then. */
-    static final int DEAR_DEBT = 32;
-
-    static final int DEBT_MAX = 3 * DEAR_DEBT;
-
-    /** Yields are tried again after so long, at the risk of one time slice. */
-    static final long ABSTINENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private static final long PARK_MIN_NS = TimeUnit.MICROSECONDS.toNanos(1);
 
-    private final NanoClock clock;
-    private final Runnable yielding;
+    private final YieldBudget budget;
     private final IdleStrategy parking;
-    private long yieldAgainNs;
-    private int debt;
+
     private int spins;
     private int yields;
 
@@ -53,10 +40,8 @@ public final class AdaptiveBackoffIdleStrategy implements IdleStrategy {
     }
 
     AdaptiveBackoffIdleStrategy(final NanoClock clock, final Runnable yielding, final IdleStrategy parking) {
-        this.clock = clock;
-        this.yielding = yielding;
+        budget = new YieldBudget(clock, yielding);
         this.parking = parking;
-        yieldAgainNs = clock.nanoTime();
     }
 
     @Override
@@ -86,17 +71,10 @@ public final class AdaptiveBackoffIdleStrategy implements IdleStrategy {
     }
 
     private boolean tryYield() {
-        final long beganNs = clock.nanoTime();
-        if (beganNs - yieldAgainNs < 0) {
+        if (!budget.tryYield()) {
             return false;
         }
-        yielding.run();
         yields++;
-        final long nowNs = clock.nanoTime();
-        debt = nowNs - beganNs > DEAR_NS ? Math.min(debt + DEAR_DEBT, DEBT_MAX) : Math.max(debt - 1, 0);
-        if (debt == DEBT_MAX) {
-            yieldAgainNs = nowNs + ABSTINENCE_NS;
-        }
         return true;
     }
 }

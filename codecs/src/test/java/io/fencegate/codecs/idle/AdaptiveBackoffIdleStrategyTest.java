@@ -1,7 +1,7 @@
 package io.fencegate.codecs.idle;
 
-import static io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy.ABSTINENCE_NS;
 import static io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy.YIELDS_MAX;
+import static io.fencegate.codecs.idle.YieldBudget.ABSTINENCE_NS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

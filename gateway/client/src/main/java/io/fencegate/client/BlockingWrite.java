@@ -8,15 +8,20 @@ import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.core.grant.Verdict;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * One write at a time, until its receipt: offers it, and drives the writer until it is settled or the call's time is
+ * Blocking writes, one or many at a time: offers them, and drives the writer until they are settled or the call's time is
  * over.
  *
  * <p>The client's thread.
  */
 final class BlockingWrite {
+    private static final int OFFERS_PER_POLL = 64;
+
     private final WriterLink link;
     private final WriterSession writer;
     private final WriteWindow window;
@@ -32,12 +37,7 @@ final class BlockingWrite {
     }
 
     Receipt write(final DirectBuffer buffer, final int offset, final int length) {
-        if (link.isClosed() || window.size() > 0) {
-            throw new IllegalStateException(
-                    "no blocking write now: closed=" + link.isClosed() + " pending=" + window.size());
-        }
-        timer.begin(link.gateway().config().callTimeoutNs());
-        isUnderWay = true;
+        begin();
         try {
             link.askIfAway();
             link.poll();
@@ -51,6 +51,59 @@ final class BlockingWrite {
             return receipt();
         } finally {
             isUnderWay = false;
+        }
+    }
+
+    /** Keeps the window full. The call's time begins again with each receipt. */
+    void writeAll(final Iterator<? extends DirectBuffer> payloads, final Consumer<Receipt> receipts) {
+        begin();
+        try {
+            link.askIfAway();
+            link.poll();
+            DirectBuffer next = nextOf(payloads);
+            while (next != null || window.size() > 0) {
+                if (window.size() == 0) {
+                    // Only with nothing under way may a payload that cannot be offered end the call.
+                    offer(next, 0, next.capacity());
+                    next = nextOf(payloads);
+                }
+                for (int i = 0; i < OFFERS_PER_POLL && next != null && link.offer(next, 0, next.capacity()) > 0; i++) {
+                    next = nextOf(payloads);
+                }
+                collect(receipts);
+            }
+        } finally {
+            takeBack();
+            isUnderWay = false;
+        }
+    }
+
+    private void begin() {
+        if (link.isClosed() || window.size() > 0) {
+            throw new IllegalStateException(
+                    "no blocking write now: closed=" + link.isClosed() + " pending=" + window.size());
+        }
+        timer.begin(link.gateway().config().callTimeoutNs());
+        isUnderWay = true;
+    }
+
+    private static DirectBuffer nextOf(final Iterator<? extends DirectBuffer> payloads) {
+        return payloads.hasNext() ? Objects.requireNonNull(payloads.next(), "payload") : null;
+    }
+
+    /** Takes every response: an offer after an unseen refusal would reuse its sequence and leave a hole in the data. */
+    private void collect(final Consumer<Receipt> receipts) {
+        final int workCount = link.poll();
+        if (window.hasAnswer()) {
+            while (window.hasAnswer()) {
+                receipts.accept(receipt());
+            }
+            timer.begin(link.gateway().config().callTimeoutNs());
+        } else if (timer.isOver()) {
+            throw late(window.sequence());
+        }
+        if (window.size() > 0) {
+            timer.idle(workCount);
         }
     }
 
@@ -103,12 +156,17 @@ final class BlockingWrite {
 
     /** Ends the wait for an answer. @return false if the write may be at the gateway: the writer must be opened again */
     private boolean takeBack() {
-        if (writer.withdraw()) {
-            return true;
+        while (window.unsent() > 0) {
+            writer.withdraw();
         }
-        writer.giveUp();
-        window.remove();
-        return false;
+        final boolean isInFlight = window.inFlight() > 0;
+        if (isInFlight) {
+            writer.giveUp();
+        }
+        while (window.hasAnswer()) {
+            window.remove();
+        }
+        return !isInFlight;
     }
 
     private FencegateException unsent() {

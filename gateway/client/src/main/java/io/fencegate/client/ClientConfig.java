@@ -4,11 +4,14 @@ import io.fencegate.client.lease.LeaseCalls;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.session.CallTimes;
+import io.fencegate.codecs.idle.ResponseIdleStrategy;
 import io.fencegate.core.grant.Grant;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Settings of a client, checked when made. Nothing is opened by it. Start from {@link #of} and change what differs with
@@ -28,6 +31,7 @@ import java.util.function.Consumer;
  *     alive, in nanoseconds
  * @param writer settings of the client's writers
  * @param login as whom the client logs in at sequencer and gateway, where they ask for that
+ * @param idleStrategies creates the strategies by which blocking calls wait for a response
  */
 public record ClientConfig(
         String aeronDirectoryName,
@@ -38,7 +42,8 @@ public record ClientConfig(
         CallTimes times,
         long connectTimeoutNs,
         WriterConfig writer,
-        Login login) {
+        Login login,
+        Supplier<IdleStrategy> idleStrategies) {
     /** Egress channel where none is given: any free port of the loopback interface. */
     public static final String EGRESS_CHANNEL_DEFAULT = "aeron:udp?endpoint=localhost:0";
 
@@ -57,6 +62,33 @@ public record ClientConfig(
     /** Longest pause before a lost connection is begun anew where none is given, in nanoseconds. */
     public static final long RECONNECT_LONGEST_DEFAULT_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** How blocking calls wait by default: they spin and yield briefly, then sleep. */
+    public static final Supplier<IdleStrategy> IDLE_STRATEGIES_DEFAULT = ResponseIdleStrategy::new;
+
+    /** Settings with the default idle strategy; the parameters are the record's components. */
+    public ClientConfig(
+            final String aeronDirectoryName,
+            final long clientId,
+            final String ingressEndpoints,
+            final String egressChannel,
+            final String gatewayChannel,
+            final CallTimes times,
+            final long connectTimeoutNs,
+            final WriterConfig writer,
+            final Login login) {
+        this(
+                aeronDirectoryName,
+                clientId,
+                ingressEndpoints,
+                egressChannel,
+                gatewayChannel,
+                times,
+                connectTimeoutNs,
+                writer,
+                login,
+                IDLE_STRATEGIES_DEFAULT);
+    }
+
     /** Checks the settings. */
     public ClientConfig {
         Objects.requireNonNull(aeronDirectoryName, "aeronDirectoryName");
@@ -64,6 +96,7 @@ public record ClientConfig(
         Objects.requireNonNull(times, "times");
         Objects.requireNonNull(writer, "writer");
         Objects.requireNonNull(login, "login");
+        Objects.requireNonNull(idleStrategies, "idleStrategies");
         if (connectTimeoutNs <= 0) {
             throw new IllegalArgumentException("a timeout is not positive: connectTimeoutNs=" + connectTimeoutNs);
         }
@@ -104,7 +137,8 @@ public record ClientConfig(
                 times,
                 connectTimeoutNs,
                 writer,
-                login);
+                login,
+                idleStrategies);
     }
 
     /** Names the sequencer. @param endpoints of its nodes, {@code 0=host:port,…} @return changed settings */
@@ -129,7 +163,8 @@ public record ClientConfig(
                 times,
                 connectTimeoutNs,
                 writer,
-                login);
+                login,
+                idleStrategies);
     }
 
     /** Names the gateway. @param channel of its requests @return changed settings */
@@ -143,7 +178,8 @@ public record ClientConfig(
                 times,
                 connectTimeoutNs,
                 writer,
-                login);
+                login,
+                idleStrategies);
     }
 
     /**
@@ -181,7 +217,8 @@ public record ClientConfig(
                 changed,
                 connectNs,
                 writer,
-                login);
+                login,
+                idleStrategies);
     }
 
     /** Sets up the writers. @param settings of each writer @return changed settings */
@@ -195,7 +232,8 @@ public record ClientConfig(
                 times,
                 connectTimeoutNs,
                 settings,
-                login);
+                login,
+                idleStrategies);
     }
 
     /**
@@ -221,7 +259,28 @@ public record ClientConfig(
                 times,
                 connectTimeoutNs,
                 writer,
-                other);
+                other,
+                idleStrategies);
+    }
+
+    /**
+     * Sets how blocking calls wait for a response, such as {@code BusySpinIdleStrategy::new} on a core of the caller's own.
+     *
+     * @param strategies creates a new strategy at each call
+     * @return changed settings
+     */
+    public ClientConfig withIdleStrategy(final Supplier<IdleStrategy> strategies) {
+        return new ClientConfig(
+                aeronDirectoryName,
+                clientId,
+                ingressEndpoints,
+                egressChannel,
+                gatewayChannel,
+                times,
+                connectTimeoutNs,
+                writer,
+                login,
+                strategies);
     }
 
     /** Longest time of a blocking call. @return in nanoseconds */

@@ -10,6 +10,8 @@ import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
+import java.util.Iterator;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -157,6 +159,23 @@ public final class FencedWriter implements AutoCloseable {
         thread.enterAlone();
         try {
             return blockingWrite.write(buffer, offset, length);
+        } finally {
+            thread.exit(true);
+        }
+    }
+
+    /**
+     * Writes records in order, many at a time, and waits until all are durable. It throws what {@link #write(byte[])} throws,
+     * for the first record that has no receipt. After a refusal no later record is written; after a timeout or in doubt, the
+     * exception names the sequences that may have been. The call timeout applies to the wait for each receipt.
+     *
+     * @param payloads one whole buffer for each record, which may be reused for the next; it should not block
+     * @param receipts called in order for each accepted record; it should not block
+     */
+    public void writeAll(final Iterator<? extends DirectBuffer> payloads, final Consumer<Receipt> receipts) {
+        thread.enterAlone();
+        try {
+            blockingWrite.writeAll(payloads, receipts);
         } finally {
             thread.exit(true);
         }

@@ -25,6 +25,7 @@ import io.fencegate.core.grant.Grant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 
@@ -74,11 +75,9 @@ public final class FencegateClient implements AutoCloseable {
         this.link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs());
         this.leases = config.ingressEndpoints() == null
                 ? null
-                : new LeaseCalls(
-                        config.place(thread, this::onRenewed), config.times(), link, new CallTimer(this::pollGateway));
-        this.gateway = config.gatewayChannel() == null
-                ? null
-                : new GatewayLink(config, link, thread, new CallTimer(this::pollLeases));
+                : new LeaseCalls(config.place(thread, this::onRenewed), config.times(), link, timer(this::pollGateway));
+        this.gateway =
+                config.gatewayChannel() == null ? null : new GatewayLink(config, link, thread, timer(this::pollLeases));
         this.gatewayCalls = gateway == null ? null : new GatewayCalls(gateway);
     }
 
@@ -100,6 +99,10 @@ public final class FencegateClient implements AutoCloseable {
             throw ex;
         }
         return client;
+    }
+
+    private CallTimer timer(final IntSupplier aside) {
+        return new CallTimer(aside, config.idleStrategies().get());
     }
 
     private void onRenewed(final Grant renewed) {
@@ -335,7 +338,7 @@ public final class FencegateClient implements AutoCloseable {
      * @return the replay, to be closed by the caller
      */
     public RecordReplay replay(final ReplayRange range) {
-        return gateway().replay(range, new CallTimer(() -> pollGateway() + pollLeases()));
+        return gateway().replay(range, timer(() -> pollGateway() + pollLeases()));
     }
 
     /**

@@ -174,7 +174,12 @@ final class WriterLink {
     }
 
     WriteUnansweredException unanswered(final long sequence) {
-        return new WriteUnansweredException(grant.resource(), grant.token(), sequence, gateway.lastError());
+        return new WriteUnansweredException(
+                grant.resource(),
+                grant.token(),
+                sequence,
+                Math.max(sequence, writer.life().doubtLast()),
+                gateway.lastError());
     }
 
     FencegateException refusal(

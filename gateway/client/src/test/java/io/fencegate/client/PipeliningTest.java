@@ -3,15 +3,21 @@ package io.fencegate.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.aeron.driver.MediaDriver;
+import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
@@ -19,7 +25,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -77,6 +85,77 @@ class PipeliningTest {
         assertEquals("accepted 1 ACCEPTED 1/1", told.lines.get(1));
         assertEquals("accepted 16 ACCEPTED 1/16", told.lines.get(WRITES_MAX));
         assertEquals(WRITES_MAX + 1, offer(writer));
+    }
+
+    @Test
+    void writeAllWritesNothingAfterARefusal() {
+        final FencedWriter writer = client.open(grant(client, FIRST));
+        final List<Long> sequences = new ArrayList<>();
+
+        final RefusedException refused = assertThrows(
+                RefusedException.class,
+                () -> writer.writeAll(Collections.nCopies(500, payload).iterator(), receipt -> {
+                    sequences.add(receipt.sequence());
+                    if (receipt.sequence() == 100) {
+                        gateway.nextWriteRefusal.set(Verdict.STORAGE_FULL);
+                    }
+                }));
+
+        assertEquals(Verdict.STORAGE_FULL, refused.verdict());
+        assertEquals(LongStream.rangeClosed(1, gateway.records()).boxed().toList(), sequences);
+        assertEquals(sequences.size() + 1, writer.write(new byte[1]).sequence());
+    }
+
+    @Test
+    void writeAllSettlesEarlierRecordsBeforeItRefusesOneThatIsTooLarge() {
+        final FencedWriter writer = client.open(grant(client, FIRST));
+        final List<UnsafeBuffer> payloads = List.of(payload, payload, new UnsafeBuffer(new byte[1 << 17]), payload);
+        final List<Receipt> receipts = new ArrayList<>();
+
+        assertEquals(
+                Verdict.TOO_LARGE,
+                assertThrows(RefusedException.class, () -> writer.writeAll(payloads.iterator(), receipts::add))
+                        .verdict());
+        assertEquals(2, receipts.size());
+        assertEquals(2, gateway.records());
+    }
+
+    @Test
+    void writeAllNamesEveryWriteThatHadNoResponse() {
+        try (FencegateClient impatient =
+                FencegateClient.connect(TestDriver.config(directory.resolve("aeron"), 10_000, 1_500))) {
+            final FencedWriter writer = impatient.open(grant(impatient, FIRST));
+            gateway.writeAnswersToSwallow.set(Integer.MAX_VALUE);
+
+            final WriteUnansweredException late = assertThrows(
+                    WriteUnansweredException.class,
+                    () -> writer.writeAll(Collections.nCopies(100, payload).iterator(), receipt -> {}));
+
+            assertEquals(1, late.sequence());
+            assertEquals(ScriptedGateway.ANSWERS_PENDING_MAX, late.sequenceLast());
+            assertEquals(0, writer.pending());
+        }
+    }
+
+    @Test
+    void aRequestRingsTheGatewaysDoorbellAndWaitsAsConfigured() {
+        final AtomicInteger waits = new AtomicInteger();
+        final ClientConfig config = ClientConfig.of(driver.aeronDirectoryName())
+                .withIdleStrategy(() -> new WorkCountIdleStrategy(workCount -> waits.incrementAndGet()))
+                .withGateway("aeron:ipc");
+        try (Doorbell doorbell = new Doorbell();
+                FencegateClient ringing = FencegateClient.connect(config)) {
+            assertTrue(doorbell.listen(DoorbellAddress.ofGateway(driver.aeronDirectoryName())));
+            final FencedWriter writer = ringing.open(grant(ringing, FIRST));
+            do {
+                doorbell.arm();
+            } while (doorbell.await(1));
+
+            writer.write(new byte[1]);
+
+            assertTrue(doorbell.await(1));
+            assertNotEquals(0, waits.get());
+        }
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.fencegate.sequencer;
 
 import java.util.function.Supplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
  * What a node's threads do when there is nothing to do.
@@ -13,8 +15,17 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 public enum IdleMode {
     /** Sleep a millisecond: next to no processor time, and some milliseconds more for every answer. */
     SLEEP(() -> new SleepingMillisIdleStrategy(1)),
-    /** Spin, yield, then sleep ever longer, up to a millisecond: the choice where cores are shared. */
-    BACKOFF(BackoffIdleStrategy::new);
+    /** Spin, yield, then sleep ever longer, up to a millisecond. */
+    BACKOFF(BackoffIdleStrategy::new),
+
+    /** Sleep until a datagram or another thread brings work. Backs off where Aeron's settings name other receive endpoints. */
+    WAKE(BackoffIdleStrategy::new),
+
+    /** Yield and never sleep: keeps four cores busy. */
+    YIELD(YieldingIdleStrategy::new),
+
+    /** Never give the core away: driver, archive, consensus module and service need a core each. */
+    SPIN(BusySpinIdleStrategy::new);
 
     private final Supplier<IdleStrategy> strategies;
 

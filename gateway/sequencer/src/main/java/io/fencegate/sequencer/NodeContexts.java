@@ -21,10 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 import org.agrona.SemanticVersion;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -56,7 +54,6 @@ final class NodeContexts {
 
     private final SequencerConfig config;
     private final NodeDirectories directories;
-    private final Supplier<IdleStrategy> idleStrategies;
     private final AuthenticatorSupplier authenticators;
     private final ErrorHandler errorHandler;
     private final MonotonicClock clock = new MonotonicClock();
@@ -65,12 +62,10 @@ final class NodeContexts {
     NodeContexts(
             final SequencerConfig config,
             final NodeDirectories directories,
-            final Supplier<IdleStrategy> idleStrategies,
             final AuthenticatorSupplier authenticators,
             final ErrorHandler errorHandler) {
         this.config = config;
         this.directories = directories;
-        this.idleStrategies = idleStrategies;
         this.authenticators = authenticators;
         this.errorHandler = errorHandler;
         aeronDirectory = config.aeronDirectory().toString();
@@ -86,7 +81,6 @@ final class NodeContexts {
                         config.members().stream().map(MemberEndpoints::host).toList()))
                 .asyncExecutorThreadFactory(named(NodeThread.LOOKUP))
                 .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
-                .sharedIdleStrategy(idleStrategies.get())
                 .termBufferSparseFile(true)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
@@ -107,7 +101,6 @@ final class NodeContexts {
                 .replicationChannel("aeron:udp?endpoint=" + self.at(0))
                 .recordingEventsEnabled(false)
                 .threadingMode(ArchiveThreadingMode.SHARED)
-                .idleStrategySupplier(idleStrategies)
                 .segmentFileLength(config.storage().segmentLength())
                 .fileSyncLevel(config.storage().fileSyncLevel())
                 .catalogFileSyncLevel(config.storage().fileSyncLevel())
@@ -139,7 +132,6 @@ final class NodeContexts {
                 .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.electionTimeoutMs()))
                 .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatIntervalMs()))
                 .startupCanvassTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.startupCanvassMs()))
-                .idleStrategySupplier(idleStrategies)
                 .clusterClock(clock)
                 .epochClock(clock)
                 .threadFactory(named(NodeThread.CONSENSUS))
@@ -156,7 +148,6 @@ final class NodeContexts {
                 .snapshotChannel("aeron:ipc?alias=snapshot|term-length=" + TERM_LENGTH_SNAPSHOT)
                 .serviceName("sequencer-" + config.memberId())
                 .appVersion(APP_VERSION)
-                .idleStrategySupplier(idleStrategies)
                 .epochClock(clock)
                 .threadFactory(named(NodeThread.SERVICE))
                 .errorHandler(errorHandler)

@@ -91,7 +91,7 @@ public record SequencerConfig(
                 members,
                 NodeStorage.of(directory, aeronDirectory, 1),
                 SequencerTimings.deployed(),
-                new Load(IdleMode.BACKOFF, Admission.SESSIONS_MAX_DEFAULT),
+                new Load(IdleMode.WAKE, Admission.SESSIONS_MAX_DEFAULT),
                 new LeaseSettings(LeaseLimits.DEFAULT, keyFile),
                 UpkeepConfig.DEFAULT);
     }
@@ -120,7 +120,7 @@ public record SequencerConfig(
                             aeronDirectory.resolveSibling(aeronDirectory.getFileName() + "-node" + i),
                             0),
                     SequencerTimings.embedded(),
-                    new Load(IdleMode.BACKOFF, Admission.SESSIONS_MAX_DEFAULT),
+                    new Load(IdleMode.WAKE, Admission.SESSIONS_MAX_DEFAULT),
                     new LeaseSettings(LeaseLimits.DEFAULT, keyFile),
                     UpkeepConfig.DEFAULT));
         }
@@ -145,6 +145,17 @@ public record SequencerConfig(
      */
     public SequencerConfig withThreads(final Function<NodeThread, ThreadFactory> other) {
         final Load otherLoad = new Load(load.idleMode(), load.admission(), other);
+        return new SequencerConfig(memberId, members, storage, timings, otherLoad, leases, upkeep);
+    }
+
+    /**
+     * The same with another way of idling.
+     *
+     * @param other what the node's threads do without work
+     * @return a copy
+     */
+    public SequencerConfig withIdleMode(final IdleMode other) {
+        final Load otherLoad = new Load(other, load.admission(), load.threads());
         return new SequencerConfig(memberId, members, storage, timings, otherLoad, leases, upkeep);
     }
 

@@ -41,7 +41,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class SequencerNode implements AutoCloseable {
     private static final long FAREWELL_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
-    private static final int UPKEEP_IDLE_MS = 5;
+    private static final int UPKEEP_IDLE_MS = 20;
 
     private final SequencerConfig config;
     private final NodeDirectories directories;
@@ -52,6 +52,7 @@ public final class SequencerNode implements AutoCloseable {
     private final NodeErrors errors;
 
     private NodeContexts contexts;
+    private NodeIdling idleStrategies;
     private MediaDriver driver;
     private Archive archive;
     private volatile ConsensusModule consensusModule;
@@ -202,7 +203,8 @@ public final class SequencerNode implements AutoCloseable {
         CloseHelper.close(upkeepRunner);
         final boolean hasFollowers =
                 consensusModule != null && isLeader() && config.members().size() > 1;
-        CloseHelper.closeAll(container, consensusModule, hasFollowers ? SequencerNode::awaitFarewell : null);
+        CloseHelper.closeAll(
+                container, consensusModule, idleStrategies, hasFollowers ? SequencerNode::awaitFarewell : null);
         CloseHelper.closeAll(archive, driver, directories);
     }
 
@@ -211,11 +213,11 @@ public final class SequencerNode implements AutoCloseable {
         contexts = new NodeContexts(
                 config,
                 directories,
-                () -> idling.apply(config.load().idleMode().strategies().get()),
                 () -> new LoginAuthenticator(config.load().admission(), hosted.counters()),
                 errors);
-        driver = MediaDriver.launch(contexts.driver(() -> onLost("media driver")));
-        archive = Archive.launch(contexts.archive());
+        idleStrategies = NodeIdling.of(config, idling);
+        driver = MediaDriver.launch(idleStrategies.driver(contexts.driver(() -> onLost("media driver"))));
+        archive = Archive.launch(idleStrategies.archive(contexts.archive()));
         upkeep = newUpkeep();
         upkeepRunner = new AgentRunner(new SleepingMillisIdleStrategy(UPKEEP_IDLE_MS), errors, null, upkeep);
         if (isSettled) {
@@ -255,10 +257,11 @@ public final class SequencerNode implements AutoCloseable {
     }
 
     private ConsensusModule.Context startConsensus() {
-        consensusModule = ConsensusModule.launch(contexts.consensusModule(() -> onLost("consensus module")));
-        container = ClusteredServiceContainer.launch(contexts.container(
+        consensusModule = ConsensusModule.launch(
+                idleStrategies.consensus(contexts.consensusModule(() -> onLost("consensus module"))));
+        container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
                 new FailStopService(hosted.service(), config.memberId(), this::onStopped, hosted.counters()),
-                () -> onLost("service container")));
+                () -> onLost("service container"))));
         return consensusModule.context();
     }
 

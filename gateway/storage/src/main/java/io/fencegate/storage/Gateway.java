@@ -2,6 +2,8 @@ package io.fencegate.storage;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
@@ -70,6 +72,7 @@ public final class Gateway implements AutoCloseable {
     private OffHeapFenceTable fences;
     private AdmissionAgent admission;
     private LineAgent line;
+    private volatile EventLoop eventLoop;
     private AgentRunner admissionRunner;
     private AgentRunner lineRunner;
     private AgentRunner keyRunner;
@@ -147,6 +150,7 @@ public final class Gateway implements AutoCloseable {
         CloseHelper.closeAll(
                 keyRunner,
                 lineRunner,
+                eventLoop,
                 () -> CloseHelper.closeAll(diskRunners),
                 journal,
                 admissionRunner,
@@ -176,8 +180,11 @@ public final class Gateway implements AutoCloseable {
         final Handover replays = new Handover(ReplayAgent.CHANNELS_MAX);
         final Logins logins = new Logins(config.credentials(), counters);
         admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
-        admissionRunner =
-                scheduler.run(admission, config.threading().admission().get());
+        admissionRunner = scheduler.run(
+                admission,
+                config.threading().isWoken()
+                        ? WakeIdleStrategy.timerOnly()
+                        : config.threading().admission().get());
 
         // 3. The fence table: its memory is taken now.
         final FenceLimits limits = config.fences();
@@ -207,6 +214,7 @@ public final class Gateway implements AutoCloseable {
         // 8. The line serves.
         startLine();
         line.serve(new Served(fences, sealer, journal, config.durability(), appended, limits.payloadLengthMax()));
+        eventLoop.onBackgroundWork();
     }
 
     private RecoveryReport reportRecovery() {
@@ -253,14 +261,22 @@ public final class Gateway implements AutoCloseable {
         final ReplaySource source =
                 new ReplaySource(journal, config.journal().directory(), config.durability(), errors, clock.nanoTime());
         final ReplayAgent agent = new ReplayAgent(source, replays, errands, counters, clock);
-        runOnDisk(agent, agent::hasWork, config.threading().admission().get());
+        final IdleStrategy idle = config.threading().admission().get();
+        runOnDisk(agent, agent::hasWork, new WorkCountIdleStrategy(workCount -> {
+            final EventLoop started = eventLoop;
+            if (workCount > 0 && started != null) {
+                started.onBackgroundResponse();
+            }
+            idle.idle(workCount);
+        }));
     }
 
     private void startLine() {
         if (lineRunner != null) {
             return;
         }
-        lineRunner = scheduler.runLine(line);
+        eventLoop = new EventLoop(line, config);
+        lineRunner = scheduler.runLine(eventLoop, eventLoop.idleStrategy(), eventLoop::onBackgroundWork);
         try {
             admission.listen().get();
         } catch (final ExecutionException refused) {
@@ -275,6 +291,7 @@ public final class Gateway implements AutoCloseable {
             return;
         }
         line.drain();
+        eventLoop.onBackgroundWork();
         final long beganNs = System.nanoTime();
         while (!line.isDrained() && !lineRunner.isClosed() && System.nanoTime() - beganNs < DRAIN_TIMEOUT_NS) {
             LockSupport.parkNanos(DRAIN_LOOK_NS);

@@ -1,5 +1,6 @@
 package io.fencegate.storage;
 
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.Agent;
@@ -21,6 +22,7 @@ final class Scheduler {
     private final Waker waker = new Waker();
     private final Threading threading;
     private final FailStop failStop;
+    private volatile Runnable wakeLine = () -> {};
 
     /**
      * Runs nobody yet.
@@ -35,11 +37,17 @@ final class Scheduler {
 
     /** Starts the line, before or after the agents that it feeds. @return what ends it */
     AgentRunner runLine(final Agent line) {
+        return runLine(line, threading.line().get(), () -> {});
+    }
+
+    /** Starts an event loop that has to be woken whenever another agent has done work. @return what ends it */
+    AgentRunner runLine(final Agent line, final IdleStrategy idle, final Runnable wake) {
+        wakeLine = wake;
         final Agent duty = switch (threading.mode()) {
             case SHARED -> withWaker(line);
             case DEDICATED -> line;
         };
-        return run(duty, threading.line().get());
+        return start(duty, idle);
     }
 
     /**
@@ -66,6 +74,15 @@ final class Scheduler {
 
     /** Starts an agent that finds its work itself, by the clock or at the media driver. @return what ends it */
     AgentRunner run(final Agent agent, final IdleStrategy idle) {
+        return start(agent, new WorkCountIdleStrategy(workCount -> {
+            if (workCount > 0) {
+                wakeLine.run();
+            }
+            idle.idle(workCount);
+        }));
+    }
+
+    private AgentRunner start(final Agent agent, final IdleStrategy idle) {
         final AgentRunner runner =
                 new AgentRunner(idle, cause -> onError(agent, cause), null, new FailStopAgent(agent, failStop));
         AgentRunner.startOnThread(runner, threading.threads());

@@ -26,6 +26,7 @@ import org.agrona.concurrent.IdleStrategy;
  * @param sync what the agent that syncs does when nothing was appended
  * @param admission what the agents that admit clients, and replay, do when nobody asks
  * @param threads makes the threads; each has one of {@link #NAMES} before it starts
+ * @param isWoken whether the event loop sleeps until it is woken; {@code line} then applies only where nobody can wake it
  */
 public record Threading(
         SchedulerMode mode,
@@ -33,7 +34,8 @@ public record Threading(
         Supplier<IdleStrategy> line,
         Supplier<IdleStrategy> sync,
         Supplier<IdleStrategy> admission,
-        ThreadFactory threads) {
+        ThreadFactory threads,
+        boolean isWoken) {
     /** Name of the line's thread. */
     public static final String LINE = LineAgent.ROLE_NAME;
 
@@ -80,6 +82,17 @@ public record Threading(
         }
     }
 
+    /** Threads whose event loop polls; the parameters are the record's components. */
+    public Threading(
+            final SchedulerMode mode,
+            final long sleepMaxNs,
+            final Supplier<IdleStrategy> line,
+            final Supplier<IdleStrategy> sync,
+            final Supplier<IdleStrategy> admission,
+            final ThreadFactory threads) {
+        this(mode, sleepMaxNs, line, sync, admission, threads, false);
+    }
+
     /**
      * Each agent looks for its own work, on a thread that runs wherever the system puts it.
      *
@@ -101,7 +114,7 @@ public record Threading(
      * @return a copy
      */
     public Threading withThreads(final ThreadFactory factory) {
-        return new Threading(mode, sleepMaxNs, line, sync, admission, factory);
+        return new Threading(mode, sleepMaxNs, line, sync, admission, factory, isWoken);
     }
 
     /**
@@ -111,7 +124,16 @@ public record Threading(
      * @return a copy
      */
     public Threading withLine(final Supplier<IdleStrategy> lineIdles) {
-        return new Threading(mode, sleepMaxNs, lineIdles, sync, admission, threads);
+        return new Threading(mode, sleepMaxNs, lineIdles, sync, admission, threads, false);
+    }
+
+    /**
+     * The same threads with an event loop that sleeps until a client, a datagram or another agent wakes it.
+     *
+     * @return a copy
+     */
+    public Threading withWakeUps() {
+        return new Threading(mode, sleepMaxNs, SHARED.line, sync, admission, threads, true);
     }
 
     private static IdleStrategy backoff(final long parkMaxUs) {

@@ -13,6 +13,7 @@ public final class WriteUnansweredException extends NotReachableException {
     private static final long serialVersionUID = 1L;
 
     private final long sequence;
+    private final long sequenceLast;
 
     /**
      * States what was not answered.
@@ -24,14 +25,39 @@ public final class WriteUnansweredException extends NotReachableException {
      */
     public WriteUnansweredException(
             final String resource, final long token, final long sequence, final Throwable cause) {
+        this(resource, token, sequence, sequence, cause);
+    }
+
+    /**
+     * States that several writes had no response.
+     *
+     * @param resource that was written to
+     * @param token of the writes
+     * @param sequence of the first one
+     * @param sequenceLast of the last one
+     * @param cause the transport's last error, or null
+     */
+    public WriteUnansweredException(
+            final String resource,
+            final long token,
+            final long sequence,
+            final long sequenceLast,
+            final Throwable cause) {
         super(
-                "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence,
+                "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence
+                        + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : ""),
                 cause);
         this.sequence = sequence;
+        this.sequenceLast = sequenceLast;
     }
 
     /** Sequence of the write. @return from 1 */
     public long sequence() {
         return sequence;
+    }
+
+    /** Sequence of the last write without a response. @return at least {@link #sequence()} */
+    public long sequenceLast() {
+        return sequenceLast;
     }
 }

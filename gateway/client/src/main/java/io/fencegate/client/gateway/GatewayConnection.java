@@ -9,6 +9,9 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.codecs.wakeup.DoorbellRinger;
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -29,6 +32,9 @@ public final class GatewayConnection implements AutoCloseable {
     private final Consumer<String> lost;
     private final int requestStreamId;
     private final long answersId;
+    private final DriverAccess driver;
+    private final DoorbellRinger eventLoop;
+    private boolean hasSent;
     private long requestsId = Aeron.NULL_VALUE;
     private Subscription answers;
     private ExclusivePublication requests;
@@ -49,6 +55,10 @@ public final class GatewayConnection implements AutoCloseable {
         this.login = new GatewayLogin(gateway.login(), handler);
         this.assembler = new FragmentAssembler(login);
         this.answersId = aeron.asyncAddSubscription(gateway.answers(), answerStreamId);
+        final String aeronDirectory = aeron.context().aeronDirectoryName();
+        this.driver = new DriverAccess(aeronDirectory);
+        this.eventLoop = new DoorbellRinger(DoorbellAddress.ofGateway(aeronDirectory));
+        driver.wake();
     }
 
     /** The streams of a session; asks for them, and waits for nobody. */
@@ -93,6 +103,7 @@ public final class GatewayConnection implements AutoCloseable {
         }
         if (answers != null && requestsId == Aeron.NULL_VALUE) {
             requestsId = aeron.asyncAddExclusivePublication(gateway.requests(answersId), requestStreamId);
+            driver.wake();
         }
         if (requestsId != Aeron.NULL_VALUE && requests == null) {
             requests = aeron.getExclusivePublication(requestsId);
@@ -112,6 +123,9 @@ public final class GatewayConnection implements AutoCloseable {
      */
     public int poll(final int limit) {
         login.flush(requests);
+        if (!gateway.isIpc()) {
+            driver.poll();
+        }
         final int fragments = answers.poll(assembler, limit);
         hadImage |= fragments > 0;
         return fragments;
@@ -135,12 +149,27 @@ public final class GatewayConnection implements AutoCloseable {
      */
     public boolean isSent(final long position) {
         if (position > 0) {
+            announceRequest();
             return true;
         }
+        driver.wake();
         if (position != Publication.BACK_PRESSURED && position != Publication.ADMIN_ACTION) {
             lost.accept("ended=requests reason=" + Publication.errorString(position));
         }
         return false;
+    }
+
+    private void announceRequest() {
+        if (!gateway.isIpc()) {
+            driver.onPublished();
+            return;
+        }
+        if (!hasSent) {
+            // Only now is it certain that the gateway, and so its doorbell, is there.
+            hasSent = true;
+            eventLoop.connect();
+        }
+        eventLoop.ring();
     }
 
     /** Whether the gateway takes requests. @return false before it does, while this client logs in, and after */
@@ -173,7 +202,7 @@ public final class GatewayConnection implements AutoCloseable {
             return;
         }
         isClosed = true;
-        CloseHelper.quietCloseAll(requests, answers);
+        CloseHelper.quietCloseAll(driver, eventLoop, requests, answers);
         if (!aeron.isClosed()) {
             CloseHelper.quietClose(this::forgetWhatIsNotAdded);
         }

@@ -26,11 +26,13 @@ public final class GatewayPlace {
     private final String channel;
     private final String answers;
     private final Login login;
+    private final boolean isIpc;
 
     private GatewayPlace(final String channel, final String answers, final Login login) {
         this.channel = channel;
         this.answers = answers;
         this.login = login;
+        isIpc = answers.startsWith(CommonContext.IPC_CHANNEL);
     }
 
     /**
@@ -63,6 +65,10 @@ public final class GatewayPlace {
                     + " aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
         }
         return new GatewayPlace(requests.toString(), "aeron:udp?control-mode=response|control=" + control, login);
+    }
+
+    boolean isIpc() {
+        return isIpc;
     }
 
     String answers() {

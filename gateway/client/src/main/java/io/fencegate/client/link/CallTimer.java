@@ -1,8 +1,7 @@
 package io.fencegate.client.link;
 
 import io.fencegate.client.session.PatientClock;
-import io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy;
-import java.util.concurrent.TimeUnit;
+import io.fencegate.codecs.idle.ResponseIdleStrategy;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -13,9 +12,8 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>The client's thread.
  */
 public final class CallTimer {
-    private static final long PARK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final IdleStrategy idleStrategy = new AdaptiveBackoffIdleStrategy(PARK_MAX_NS);
+    private final IdleStrategy idleStrategy;
     private final PatientClock clock = new PatientClock(System.nanoTime());
     private final IntSupplier aside;
     private long deadlineNs;
@@ -26,7 +24,18 @@ public final class CallTimer {
      * @param aside polls the client's other side, and returns the work done
      */
     public CallTimer(final IntSupplier aside) {
+        this(aside, new ResponseIdleStrategy());
+    }
+
+    /**
+     * A timer that waits in a given way.
+     *
+     * @param aside polls the client's other side, and returns the work done
+     * @param idleStrategy of this timer alone
+     */
+    public CallTimer(final IntSupplier aside, final IdleStrategy idleStrategy) {
         this.aside = aside;
+        this.idleStrategy = idleStrategy;
     }
 
     /** A call begins. @param timeoutNs its longest time in nanoseconds */

@@ -11,6 +11,7 @@ import io.aeron.security.AuthenticationException;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.RetryTimer;
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.login.LoginRefusal;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -42,6 +43,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     private final Backoff backoff;
     private AeronCluster.AsyncConnect connecting;
     private AeronCluster cluster;
+    private DriverAccess driver;
     private Throwable lastError;
     private long keptAliveNs;
     private long epoch;
@@ -103,6 +105,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     }
 
     private int pollCluster(final long nowNs) {
+        driver.poll();
         int workCount = cluster.pollEgress();
         if (isOfferLost || cluster.isClosed() || cluster.context().aeron().isClosed()) {
             drop(nowNs);
@@ -148,6 +151,8 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             connectTimer.start(nowNs);
             isConnectTimerRunning = true;
         }
+        driver = new DriverAccess(live.context().aeronDirectoryName());
+        driver.wake();
         connecting = AeronCluster.asyncConnect(new AeronCluster.Context()
                 .aeron(live)
                 .ownsAeronClient(false)
@@ -188,6 +193,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             return Publication.NOT_CONNECTED;
         }
         final long result = cluster.offer(buffer, offset, length);
+        driver.onPublished();
         if (result == Publication.MAX_POSITION_EXCEEDED) {
             isOfferLost = true;
         }
@@ -215,7 +221,8 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(connecting, cluster);
+        CloseHelper.quietCloseAll(connecting, cluster, driver);
+        driver = null;
         connecting = null;
         cluster = null;
         isOfferLost = false;

@@ -27,7 +27,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>The driver's receiving thread.
  */
-public final class SoundReceiveEndpoint extends ReceiveChannelEndpoint {
+public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {
     private static final int NEVER = -1;
 
     private final IngressMessages ingress = new IngressMessages();

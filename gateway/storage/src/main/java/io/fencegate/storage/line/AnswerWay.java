@@ -9,6 +9,7 @@ final class AnswerWay {
 
     private ExclusivePublication publication;
     private int payloadSent;
+    private int transports;
 
     /**
      * The next client.
@@ -18,6 +19,18 @@ final class AnswerWay {
     void to(final ExclusivePublication publication) {
         this.publication = publication;
         payloadSent = 0;
+    }
+
+    /** Notes that a client of this transport has responses due. */
+    void onTransport(final int transport) {
+        transports |= transport;
+    }
+
+    /** Returns the transports noted since the last call. */
+    int takeTransports() {
+        final int taken = transports;
+        transports = 0;
+        return taken;
     }
 
     /** So many bytes of a record were copied for the client whose turn it is. */

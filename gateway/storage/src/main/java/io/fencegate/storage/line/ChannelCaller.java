@@ -1,5 +1,6 @@
 package io.fencegate.storage.line;
 
+import io.aeron.CommonContext;
 import io.fencegate.storage.flow.Caller;
 import io.fencegate.storage.flow.Intake;
 import io.fencegate.storage.session.Session;
@@ -12,6 +13,7 @@ final class ChannelCaller implements Caller {
     private final RequestFrames requests;
     private final AnswerWay way;
     private final Handover handover;
+    private final int transport;
 
     /**
      * A client that came.
@@ -31,6 +33,7 @@ final class ChannelCaller implements Caller {
         this.requests = new RequestFrames(channel.requests(), assembler, assembler::onUnreadable);
         this.way = way;
         this.handover = handover;
+        transport = channel.answers().channel().startsWith(CommonContext.IPC_CHANNEL) ? LineAgent.IPC : LineAgent.UDP;
     }
 
     @Override
@@ -52,6 +55,7 @@ final class ChannelCaller implements Caller {
     @Override
     public void turnTo() {
         way.to(channel.answers());
+        way.onTransport(transport);
     }
 
     @Override

@@ -24,6 +24,12 @@ public final class LineAgent implements Agent {
     /** Name of the line and its thread. */
     public static final String ROLE_NAME = "gate-line";
 
+    /** Bit of {@link #takeTransports()} for clients on shared memory. */
+    public static final int IPC = 1;
+
+    /** Bit of {@link #takeTransports()} for clients on the network. */
+    public static final int UDP = 2;
+
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AnswerWay way = new AnswerWay();
@@ -91,6 +97,16 @@ public final class LineAgent implements Agent {
     /** Whether every request that was read before {@link #drain()} is answered. Any thread. @return true from then on */
     public boolean isDrained() {
         return isDrained;
+    }
+
+    /** The transports on which responses were due since the last call. @return bits {@link #IPC} and {@link #UDP} */
+    public int takeTransports() {
+        return way.takeTransports();
+    }
+
+    /** When the last duty cycle began. @return nanoseconds of this agent's clock */
+    public long nowNs() {
+        return nowNs;
     }
 
     @Override

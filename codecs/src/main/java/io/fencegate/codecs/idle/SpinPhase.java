@@ -1,0 +1,35 @@
+package io.fencegate.codecs.idle;
+
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * The first part of a wait, in which a thread keeps its core: it spins for a few microseconds and then yields.
+ *
+ * <p>One thread; does not allocate.
+ */
+final class SpinPhase {
+    /** About two round trips over IPC between two cores. */
+    private static final long SPIN_NS = 4_000;
+
+    /** The whole phase while yields are too slow: the other side may be waiting for this very core. */
+    private static final long SPIN_WITHOUT_YIELDS_NS = 20_000;
+
+    private final YieldBudget budget = new YieldBudget(SystemNanoClock.INSTANCE, Thread::yield);
+    private final long lengthNs;
+
+    SpinPhase(final long lengthNs) {
+        this.lengthNs = lengthNs;
+    }
+
+    /** Spins or yields once. Returns false, without waiting, if a wait of this age should sleep instead. */
+    boolean tryWait(final long waitedNs) {
+        if (waitedNs >= lengthNs) {
+            return false;
+        }
+        if (waitedNs >= SPIN_NS && budget.tryYield()) {
+            return true;
+        }
+        Thread.onSpinWait();
+        return waitedNs < SPIN_WITHOUT_YIELDS_NS;
+    }
+}

@@ -1,0 +1,49 @@
+package io.fencegate.codecs.idle;
+
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Yields the core while that is cheap. Next to a thread that never blocks, a yield costs a whole time slice; after a few
+ * such yields this class declines to yield for a while.
+ *
+ * <p>One thread; does not allocate.
+ */
+final class YieldBudget {
+    /** A yield that takes longer has cost a time slice. */
+    static final long DEAR_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    /** This many cheap yields make up for a slow one, which a compilation or a collection causes now and then. */
+    static final int DEAR_DEBT = 32;
+
+    static final int DEBT_MAX = 3 * DEAR_DEBT;
+
+    /** Yields are tried again after this time, at the risk of one time slice. */
+    static final long ABSTINENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final NanoClock clock;
+    private final Runnable yielding;
+    private long yieldAgainNs;
+    private int debt;
+
+    YieldBudget(final NanoClock clock, final Runnable yielding) {
+        this.clock = clock;
+        this.yielding = yielding;
+        yieldAgainNs = clock.nanoTime();
+    }
+
+    /** Returns false, without yielding, while yields are too slow. */
+    boolean tryYield() {
+        final long beganNs = clock.nanoTime();
+        if (beganNs - yieldAgainNs < 0) {
+            return false;
+        }
+        yielding.run();
+        final long nowNs = clock.nanoTime();
+        debt = nowNs - beganNs > DEAR_NS ? Math.min(debt + DEAR_DEBT, DEBT_MAX) : Math.max(debt - 1, 0);
+        if (debt == DEBT_MAX) {
+            yieldAgainNs = nowNs + ABSTINENCE_NS;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,225 @@
+package io.fencegate.codecs.wakeup;
+
+import io.fencegate.codecs.idle.WakeSignal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A wake signal that other processes and arriving datagrams can trigger. The armed flag is in a mapped file; a
+ * {@link DoorbellRinger} that finds it set sends one byte over a Unix domain socket.
+ *
+ * <p>Threads as for {@link WakeSignal}; any thread may add and remove sockets. Accepting a ringer allocates.
+ */
+public final class Doorbell implements WakeSignal, AutoCloseable {
+    /** Ringers are accepted only when the owner goes to sleep. */
+    private static final int BACKLOG = 4096;
+
+    private static final int DRAIN_LENGTH = 64;
+
+    private final ReentrantLock selecting = new ReentrantLock();
+    private final List<SelectionKey> sockets = new ArrayList<>();
+    private final ByteBuffer drained = ByteBuffer.allocateDirect(DRAIN_LENGTH);
+    private final Consumer<SelectionKey> onReady = this::onReady;
+    private final Selector selector;
+
+    /** Unmapped by the collector, since another thread may still wake while this closes. */
+    private volatile UnsafeBuffer state = new UnsafeBuffer(ByteBuffer.allocateDirect(DoorbellAddress.STATE_LENGTH));
+
+    private DoorbellAddress address;
+    private boolean isWatchingSockets;
+
+    /**
+     * Creates a doorbell that other processes cannot reach yet.
+     *
+     * @throws UncheckedIOException if the process is out of file descriptors
+     */
+    public Doorbell() {
+        try {
+            selector = Selector.open();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException("cannot open a selector", ex);
+        }
+    }
+
+    /**
+     * Lets other processes ring. Call it once, before the owner's first sleep.
+     *
+     * @param at where; files that a dead owner left are replaced
+     * @return false if a live owner is there, or no socket can be bound, as in a path of more than about 100 bytes
+     */
+    public boolean listen(final DoorbellAddress at) {
+        ServerSocketChannel listener = null;
+        try (DoorbellRinger probe = new DoorbellRinger(at)) {
+            if (probe.connect()) {
+                return false;
+            }
+            Files.deleteIfExists(at.socketFile());
+            Files.deleteIfExists(at.stateFile());
+            Files.write(at.stateFile(), new byte[DoorbellAddress.STATE_LENGTH], StandardOpenOption.CREATE_NEW);
+            shareLikeDirectory(at.stateFile());
+            state = new UnsafeBuffer(at.mapState());
+            listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+            listener.bind(at.socket(), BACKLOG).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+            shareLikeDirectory(at.socketFile());
+            address = at;
+            return true;
+        } catch (final IOException | UnsupportedOperationException unusable) {
+            CloseHelper.quietClose(listener);
+            return false;
+        }
+    }
+
+    @Override
+    public void arm() {
+        state.putIntVolatile(0, DoorbellAddress.ARMED);
+    }
+
+    @Override
+    public void disarm() {
+        state.putIntRelease(0, DoorbellAddress.POLLING);
+    }
+
+    @Override
+    public boolean await(final long timeoutMs) {
+        if (!selecting.tryLock()) {
+            return true;
+        }
+        try {
+            return !isArmed() || selector.select(onReady, timeoutMs) > 0 || !isArmed();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException("cannot wait on a selector", ex);
+        } finally {
+            selecting.unlock();
+        }
+    }
+
+    @Override
+    public void wake() {
+        if (DoorbellAddress.claimWakeUp(state)) {
+            selector.wakeup();
+        }
+    }
+
+    /** Sets whether a datagram on one of the added sockets wakes the owner. @param isWatching false at first */
+    public void watchSockets(final boolean isWatching) {
+        if (isWatching == isWatchingSockets) {
+            return;
+        }
+        synchronized (sockets) {
+            isWatchingSockets = isWatching;
+            for (int i = 0; i < sockets.size(); i++) {
+                sockets.get(i).interestOps(socketInterest());
+            }
+        }
+    }
+
+    void addSocket(final DatagramChannel socket) {
+        synchronized (sockets) {
+            try {
+                sockets.add(socket.register(selector, socketInterest()));
+            } catch (final ClosedChannelException ex) {
+                throw new UncheckedIOException("cannot watch a closed socket", ex);
+            }
+        }
+        wake();
+    }
+
+    /** Returns once the selector has let go of the socket: until then closing the socket would not free its port. */
+    void removeSocket(final DatagramChannel socket) {
+        final SelectionKey key = socket.keyFor(selector);
+        if (key == null) {
+            return;
+        }
+        synchronized (sockets) {
+            sockets.remove(key);
+            key.cancel();
+        }
+        while (socket.keyFor(selector) != null && !tryDeregister()) {
+            selector.wakeup();
+            Thread.yield();
+        }
+    }
+
+    /** Call it once the owner has stopped. The added sockets stay open. */
+    @Override
+    public void close() {
+        if (!selector.isOpen()) {
+            return;
+        }
+        disarm();
+        if (address != null) {
+            CloseHelper.quietClose(() -> Files.deleteIfExists(address.socketFile()));
+            CloseHelper.quietClose(() -> Files.deleteIfExists(address.stateFile()));
+        }
+        for (final SelectionKey key : selector.keys()) {
+            if (!(key.channel() instanceof DatagramChannel)) {
+                CloseHelper.quietClose(key.channel());
+            }
+        }
+        CloseHelper.quietClose(selector);
+    }
+
+    private boolean isArmed() {
+        return state.getIntVolatile(0) == DoorbellAddress.ARMED;
+    }
+
+    private int socketInterest() {
+        return isWatchingSockets ? SelectionKey.OP_READ : 0;
+    }
+
+    private boolean tryDeregister() {
+        if (!selecting.tryLock()) {
+            return false;
+        }
+        try {
+            selector.selectNow(stillReady -> {});
+            return true;
+        } catch (final IOException ex) {
+            throw new UncheckedIOException("cannot remove a socket from a selector", ex);
+        } finally {
+            selecting.unlock();
+        }
+    }
+
+    private void onReady(final SelectionKey key) {
+        try {
+            if (key.channel() instanceof SocketChannel ringer && ringer.read(drained.clear()) < 0) {
+                ringer.close();
+            } else if (key.channel() instanceof ServerSocketChannel listener) {
+                final SocketChannel ringer = listener.accept();
+                if (ringer != null) {
+                    ringer.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+                }
+            }
+        } catch (final IOException broken) {
+            // Left open it would stay ready, and the owner would never sleep. Its ringers are served after timeouts.
+            CloseHelper.quietClose(key.channel());
+        }
+    }
+
+    /** A group that shares the driver must be able to ring, whatever this process's umask is. */
+    private static void shareLikeDirectory(final Path file) throws IOException {
+        final boolean isShared =
+                Files.getPosixFilePermissions(file.getParent()).contains(PosixFilePermission.GROUP_WRITE);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(isShared ? "rw-rw----" : "rw-------"));
+    }
+}

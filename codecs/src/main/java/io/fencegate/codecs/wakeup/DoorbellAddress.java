@@ -1,0 +1,61 @@
+package io.fencegate.codecs.wakeup;
+
+import java.io.IOException;
+import java.lang.invoke.VarHandle;
+import java.net.UnixDomainSocketAddress;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The two files of a {@link Doorbell}. They are in the media driver's directory, so exactly its clients can reach them.
+ *
+ * @param directory of the media driver
+ * @param name of the process that sleeps
+ */
+public record DoorbellAddress(Path directory, String name) {
+    /** Values of the 32-bit integer at offset 0 of the state file. */
+    static final int POLLING = 0;
+
+    static final int ARMED = 1;
+
+    static final int STATE_LENGTH = 64;
+
+    /** The doorbell of a media driver. @param aeronDirectory of the driver @return its address */
+    public static DoorbellAddress ofDriver(final String aeronDirectory) {
+        return new DoorbellAddress(Path.of(aeronDirectory), "driver");
+    }
+
+    /** The doorbell of a gateway's event loop. @param aeronDirectory of its media driver @return its address */
+    public static DoorbellAddress ofGateway(final String aeronDirectory) {
+        return new DoorbellAddress(Path.of(aeronDirectory), "gateway");
+    }
+
+    Path socketFile() {
+        return directory.resolve(name + ".sock");
+    }
+
+    Path stateFile() {
+        return directory.resolve(name + ".wake");
+    }
+
+    UnixDomainSocketAddress socket() {
+        return UnixDomainSocketAddress.of(socketFile());
+    }
+
+    MappedByteBuffer mapState() throws IOException {
+        try (FileChannel file = FileChannel.open(
+                stateFile(), StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            return file.map(FileChannel.MapMode.READ_WRITE, 0, STATE_LENGTH);
+        }
+    }
+
+    /** Returns true for the one producer that has to wake the consumer. The fence puts its work before the check. */
+    static boolean claimWakeUp(final UnsafeBuffer state) {
+        VarHandle.fullFence();
+        return state.getIntVolatile(0) == ARMED && state.compareAndSetInt(0, ARMED, POLLING);
+    }
+}

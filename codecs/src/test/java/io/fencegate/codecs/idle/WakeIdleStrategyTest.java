@@ -1,0 +1,74 @@
+package io.fencegate.codecs.idle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The order of arming, polling and sleeping, with a signal that records its calls and a clock that sleeps move. */
+class WakeIdleStrategyTest implements WakeSignal {
+    private final List<String> calls = new ArrayList<>();
+    private long nowNs;
+    private boolean isWoken;
+    private final WakeIdleStrategy idle = new WakeIdleStrategy(this, 1_000, () -> nowNs);
+
+    @Test
+    void spinsThenArmsAndPollsOnceMoreBeforeItSleeps() {
+        idle(3);
+        assertEquals(List.of(), calls);
+        nowNs += 1_000;
+        idle(1);
+        assertEquals(List.of("arm"), calls);
+        idle.idle(1);
+        assertEquals(List.of("arm", "disarm"), calls);
+    }
+
+    @Test
+    void sleepsDoubleUpToTheLimitAndBeginAgainAfterAWakeUp() {
+        idle(1);
+        nowNs += 1_000;
+        idle(9);
+        assertEquals(List.of("arm", "1", "1", "2", "4", "8", "16", "20", "20"), calls);
+        assertTrue(idle.hasTimedOut());
+
+        calls.clear();
+        wake();
+        idle(2);
+        assertFalse(idle.hasTimedOut());
+        nowNs += 1_000;
+        idle(2);
+        assertEquals(List.of("20", "disarm", "arm", "1"), calls);
+    }
+
+    private void idle(final int times) {
+        IntStream.range(0, times).forEach(i -> idle.idle(0));
+    }
+
+    @Override
+    public void arm() {
+        isWoken = false;
+        calls.add("arm");
+    }
+
+    @Override
+    public void disarm() {
+        calls.add("disarm");
+    }
+
+    @Override
+    public boolean await(final long timeoutMs) {
+        calls.add(Long.toString(timeoutMs));
+        nowNs += TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        return isWoken;
+    }
+
+    @Override
+    public void wake() {
+        isWoken = true;
+    }
+}

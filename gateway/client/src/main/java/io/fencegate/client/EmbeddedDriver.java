@@ -1,0 +1,48 @@
+package io.fencegate.client;
+
+import io.aeron.CommonContext;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import java.util.Objects;
+
+/**
+ * A media driver inside a client's process, for a client that reaches sequencer and gateway over UDP. The client's thread
+ * sends and receives its own datagrams while it calls or polls, which saves two thread hand-offs per request.
+ *
+ * <pre>{@code
+ * try (MediaDriver driver = EmbeddedDriver.launch();
+ *         FencegateClient client = FencegateClient.connect(
+ *                 ClientConfig.of(driver.aeronDirectoryName()).withGateway(udpChannel))) {
+ *     ...
+ * }
+ * }</pre>
+ *
+ * <p>A write that is offered leaves with the next poll, or after at most 40 ms. Any thread.
+ */
+public final class EmbeddedDriver {
+    private EmbeddedDriver() {}
+
+    /** Starts a driver in a new directory, which is removed when it closes. @return the driver */
+    public static MediaDriver launch() {
+        return launch(new MediaDriver.Context()
+                .aeronDirectoryName(CommonContext.generateRandomDirName())
+                .dirDeleteOnShutdown(true));
+    }
+
+    /**
+     * Starts a driver with the caller's settings.
+     *
+     * @param context whose threading mode and idle strategies are replaced
+     * @return the driver
+     */
+    public static MediaDriver launch(final MediaDriver.Context context) {
+        final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
+        return MediaDriver.launch(context.threadingMode(ThreadingMode.SHARED)
+                .sharedThreadFactory(
+                        local.threadFactory(Objects.requireNonNullElse(context.sharedThreadFactory(), Thread::new)))
+                .sharedIdleStrategy(local.idleStrategy())
+                .asyncExecutorIdleStrategy(WakeIdleStrategy.timerOnly()));
+    }
+}

@@ -1,0 +1,138 @@
+package io.fencegate.storage;
+
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.codecs.wakeup.DoorbellRinger;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.storage.line.LineAgent;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * The thread that serves requests: runs the {@link LineAgent}, gets its UDP responses sent, and sleeps if so configured.
+ *
+ * <p>While UDP clients are active and the media driver is in this process, this thread also sends and receives. It hands that
+ * back when only IPC clients are active, so that they do not wait for system calls on idle sockets.
+ *
+ * <p>One thread, except for the {@code onBackground} methods.
+ */
+final class EventLoop implements Agent, AutoCloseable {
+    /** An IPC response ends the polling of sockets if the last UDP response is older than this. */
+    private static final long UDP_QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** After a request that nobody announced, as from an older client, sleeps last 1 ms for this long. */
+    private static final long UNANNOUNCED_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Doorbell doorbell = new Doorbell();
+    private final WakeIdleStrategy sleep = new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS);
+    private final LineAgent line;
+    private final LocalDriver localDriver;
+    private final DoorbellRinger driver;
+    private final DoorbellRinger driverOfBackground;
+    private final IdleStrategy idle;
+
+    private boolean isPollingDriver;
+    private long udpResponseNs;
+    private long pollUntilNs;
+
+    /** Call it only with the journal locked, so that a second gateway cannot take the doorbell. */
+    EventLoop(final LineAgent line, final GatewayConfig config) {
+        this.line = line;
+        final String directory = config.aeronDirectory();
+        final boolean hasUdp = config.endpoints().udpRequests() != null;
+        localDriver = LocalDriver.find(directory).orElse(null);
+        driver = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
+        driverOfBackground = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
+        // A driver without a doorbell does not ring ours when a datagram arrives.
+        final boolean areAllAnnounced = !hasUdp || driver.connect() && driverOfBackground.connect();
+        final boolean sleeps = config.threading().isWoken()
+                && areAllAnnounced
+                && doorbell.listen(DoorbellAddress.ofGateway(directory));
+        idle = sleeps
+                ? new WorkCountIdleStrategy(this::sleep)
+                : config.threading().line().get();
+        if (sleeps && localDriver != null) {
+            localDriver.addWatcher(doorbell);
+        }
+        pollUntilNs = line.nowNs();
+    }
+
+    IdleStrategy idleStrategy() {
+        return idle;
+    }
+
+    /** Another thread did something that a response may wait for. */
+    void onBackgroundWork() {
+        doorbell.wake();
+    }
+
+    /** Another thread may have published to a UDP client. */
+    synchronized void onBackgroundResponse() {
+        driverOfBackground.ring();
+    }
+
+    @Override
+    public int doWork() {
+        final int workCount = line.doWork();
+        final int transports = line.takeTransports();
+        if (workCount > 0 && transports != 0) {
+            onResponses(transports);
+        }
+        return isPollingDriver ? workCount + localDriver.poll() : workCount;
+    }
+
+    @Override
+    public void onClose() {
+        line.onClose();
+        if (isPollingDriver) {
+            pollDriver(false);
+        }
+    }
+
+    @Override
+    public String roleName() {
+        return line.roleName();
+    }
+
+    /** Call it once the thread has ended. */
+    @Override
+    public synchronized void close() {
+        if (localDriver != null) {
+            localDriver.removeWatcher(doorbell);
+        }
+        CloseHelper.closeAll(doorbell, driver, driverOfBackground);
+    }
+
+    private void onResponses(final int transports) {
+        if (sleep.hasTimedOut()) {
+            pollUntilNs = line.nowNs() + UNANNOUNCED_NS;
+        }
+        if ((transports & LineAgent.UDP) == 0) {
+            if (isPollingDriver && line.nowNs() - udpResponseNs > UDP_QUIET_NS) {
+                pollDriver(false);
+            }
+        } else if (localDriver == null) {
+            driver.ring();
+        } else {
+            udpResponseNs = line.nowNs();
+            pollDriver(true);
+        }
+    }
+
+    private void pollDriver(final boolean isPolling) {
+        isPollingDriver = isPolling;
+        if (!isPolling) {
+            localDriver.handBack();
+        }
+        doorbell.watchSockets(isPolling);
+    }
+
+    private void sleep(final int workCount) {
+        sleep.sleepAtMost(line.nowNs() - pollUntilNs < 0 ? 1 : WakeIdleStrategy.SLEEP_MAX_MS)
+                .idle(workCount);
+    }
+}
