@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The host check: ten things about machine and JVM that decide whether a profile keeps its promise here. It changes
+ * The host check: the things about machine and JVM that decide whether a profile keeps its promise here. It changes
  * nothing. Any thread; takes milliseconds.
  */
 public final class Doctor {
@@ -15,7 +15,7 @@ public final class Doctor {
      *
      * @param profile that is to run here
      * @param journalDirectory of the gateway, which need not exist yet
-     * @return ten findings, always in the same order
+     * @return the findings, always in the same order
      */
     public static List<Finding> run(final Profile profile, final Path journalDirectory) {
         return run(new LinuxHost(), profile, journalDirectory);
@@ -27,7 +27,7 @@ public final class Doctor {
      * @param host to be checked
      * @param profile that is to run there
      * @param journalDirectory of the gateway, which need not exist yet
-     * @return ten findings, always in the same order
+     * @return the findings, always in the same order
      */
     public static List<Finding> run(final HostFacts host, final Profile profile, final Path journalDirectory) {
         final ProcessorChecks processor = new ProcessorChecks(host, profile);
@@ -43,6 +43,7 @@ public final class Doctor {
                 memory.writeBack(),
                 volume.sharedMemory(),
                 volume.socketBuffers(),
-                volume.journal(journalDirectory));
+                volume.journal(journalDirectory),
+                processor.cpuQuota());
     }
 }

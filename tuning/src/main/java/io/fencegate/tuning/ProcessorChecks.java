@@ -1,7 +1,12 @@
 package io.fencegate.tuning;
 
+import io.fencegate.tuning.cpu.ControlGroup;
+import io.fencegate.tuning.cpu.CorePlan;
+import io.fencegate.tuning.cpu.CpuList;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -9,7 +14,7 @@ import java.util.stream.Collectors;
 /** Checks the processors: whether each thread that never sleeps has a core, how fast it runs, and how it tells time. */
 final class ProcessorChecks {
     private static final String SYSTEM = "/sys/devices/system/";
-    private static final String ALLOWED = "Cpus_allowed_list:";
+
     private static final Set<String> NEVER_SLEEPS = Set.of("spin", "noop");
     private static final Set<String> FAST_CLOCKS =
             Set.of("tsc", "kvm-clock", "hyperv_clocksource_tsc_page", "arch_sys_counter");
@@ -23,13 +28,18 @@ final class ProcessorChecks {
     }
 
     Finding cores() {
+        if ("pinned".equals(settings.get("threads.mode"))) {
+            return plannedCores();
+        }
         final int spinning = spinningThreads();
-        final Set<Integer> pinned = cpuList(settings.getOrDefault("threads.cores", ""));
-        pinned.addAll(cpuList(settings.getOrDefault("driver.cores", "")));
-        final Set<Integer> online =
-                host.text(SYSTEM + "cpu/online").map(ProcessorChecks::cpuList).orElse(pinned);
-        final Set<Integer> isolated =
-                host.text(SYSTEM + "cpu/isolated").map(ProcessorChecks::cpuList).orElse(Set.of());
+        final Set<Integer> pinned = CpuList.parse(settings.getOrDefault("threads.cores", ""));
+        pinned.addAll(CpuList.parse(settings.getOrDefault("driver.cores", "")));
+        final Set<Integer> online = host.text(SYSTEM + "cpu/online")
+                .<Set<Integer>>map(CpuList::parse)
+                .orElse(pinned);
+        final Set<Integer> isolated = host.text(SYSTEM + "cpu/isolated")
+                .<Set<Integer>>map(CpuList::parse)
+                .orElse(Set.of());
         final int cores = host.processors() + setApart(pinned, isolated);
         final Health health;
         if (cores < spinning || !online.containsAll(pinned)) {
@@ -57,14 +67,44 @@ final class ProcessorChecks {
                 mend);
     }
 
+    private Finding plannedCores() {
+        final String why = "the event loop needs a core to itself; whatever else runs there delays every request";
+        try {
+            final CorePlan plan = CorePlan.of(
+                    host::text,
+                    CpuList.parse(settings.getOrDefault("threads.cores", "")).stream()
+                            .findFirst());
+            return Finding.of(
+                    "cores",
+                    plan.warnings().isEmpty() ? Health.OK : Health.WARN,
+                    "eventLoop=" + plan.eventLoop().id() + " others=" + CpuList.format(plan.others()) + " isolated="
+                            + plan.eventLoop().isIsolated(),
+                    why,
+                    "fencegate plan");
+        } catch (final IllegalArgumentException unusable) {
+            return Finding.of("cores", Health.FAIL, unusable.getMessage(), why, "fencegate up --profile laptop");
+        }
+    }
+
+    Finding cpuQuota() {
+        final OptionalDouble quota = new ControlGroup(host::text).quota();
+        final boolean spins = spinningThreads() > 0 || "spin".equals(settings.get("sequencer.idle"));
+        return Finding.of(
+                "cpu-quota",
+                quota.isPresent() && spins ? Health.WARN : Health.OK,
+                "quota=" + (quota.isPresent() ? String.format(Locale.ROOT, "%.2f cores", quota.getAsDouble()) : "none"),
+                "a spinning thread uses up the cgroup's CPU quota, and the kernel then stops the whole process until"
+                        + " the next period, typically for tens of milliseconds",
+                "remove the quota (systemd CPUQuota=, docker --cpus) and limit the cores instead (AllowedCPUs=,"
+                        + " --cpuset-cpus)");
+    }
+
     /** Isolated cores run only threads that are pinned there, and the JVM does not count them. */
     private int setApart(final Set<Integer> pinned, final Set<Integer> isolated) {
         final Set<Integer> apart = new TreeSet<>(pinned);
         apart.retainAll(isolated);
         apart.removeAll(host.text("/proc/self/status")
-                .flatMap(status ->
-                        status.lines().filter(line -> line.startsWith(ALLOWED)).findFirst())
-                .map(line -> cpuList(line.substring(ALLOWED.length())))
+                .<Set<Integer>>flatMap(CpuList::allowedIn)
                 .orElse(pinned));
         return apart.size();
     }
@@ -82,7 +122,7 @@ final class ProcessorChecks {
 
     Finding governor() {
         final Optional<String> governor = host.text(SYSTEM + "cpu/cpu0/cpufreq/scaling_governor");
-        final boolean sleeps = "backoff".equals(settings.get("threads.idle"));
+        final boolean sleeps = Set.of("backoff", "wake").contains(settings.getOrDefault("threads.idle", ""));
         final boolean fits = governor.isEmpty() || sleeps || governor.get().equals("performance");
         return Finding.of(
                 "governor",
@@ -106,20 +146,5 @@ final class ProcessorChecks {
                 available.contains("tsc")
                         ? "echo tsc > " + directory + "current_clocksource"
                         : "boot with clocksource=tsc tsc=reliable");
-    }
-
-    /** Reads the kernel's form of a set of processors: {@code 0-3,8}. */
-    static Set<Integer> cpuList(final String text) {
-        final Set<Integer> processors = new TreeSet<>();
-        for (final String part : text.split(",")) {
-            if (!part.isBlank()) {
-                final String[] range = part.strip().split("-");
-                final int last = Integer.parseInt(range[range.length - 1]);
-                for (int i = Integer.parseInt(range[0]); i <= last; i++) {
-                    processors.add(i);
-                }
-            }
-        }
-        return processors;
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.tuning;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A named set of settings for one kind of machine: defaults below everything that a user configures. Immutable.
@@ -18,7 +19,7 @@ public record Profile(String name, List<Setting> settings, List<String> jvmArgum
     /** Prefix of the keys that are Aeron's own names. */
     public static final String AERON_PREFIX = "aeron.";
 
-    private static final List<String> NAMES = List.of(DEFAULT_NAME, "server");
+    private static final List<String> NAMES = List.of(DEFAULT_NAME, "pinned", "server");
 
     /** Names of all profiles. @return in a fixed order */
     public static List<String> names() {
@@ -51,5 +52,20 @@ public record Profile(String name, List<Setting> settings, List<String> jvmArgum
         final Map<String, String> values = new LinkedHashMap<>();
         settings.forEach(setting -> values.put(setting.key(), setting.value()));
         return values;
+    }
+
+    /**
+     * This profile with the values that are in effect.
+     *
+     * @param effective returns the value for a key
+     * @return a copy
+     */
+    public Profile withValues(final UnaryOperator<String> effective) {
+        return new Profile(
+                name,
+                settings.stream()
+                        .map(setting -> new Setting(setting.key(), effective.apply(setting.key()), setting.reason()))
+                        .toList(),
+                jvmArguments);
     }
 }

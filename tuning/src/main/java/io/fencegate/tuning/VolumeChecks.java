@@ -22,7 +22,7 @@ final class VolumeChecks {
     VolumeChecks(final HostFacts host, final Profile profile) {
         this.host = host;
         settings = profile.values();
-        server = !profile.name().equals(Profile.DEFAULT_NAME);
+        server = "false".equals(settings.get("aeron.term.buffer.sparse.file"));
     }
 
     Finding sharedMemory() {

@@ -19,10 +19,10 @@ class DoctorTest {
     private final MadeUpHost host = new MadeUpHost();
 
     @ParameterizedTest
-    @ValueSource(strings = {"laptop", "server"})
+    @ValueSource(strings = {"laptop", "pinned", "server"})
     void findsNothingToMendOnAGoodHost(final String profile) {
         final List<Finding> findings = Doctor.run(host, Profile.named(profile), JOURNAL);
-        assertEquals(10, findings.size());
+        assertEquals(11, findings.size());
         findings.forEach(finding -> assertEquals(Health.OK, finding.health(), finding::toString));
         findings.forEach(finding -> assertEquals("", finding.mend()));
     }
@@ -35,6 +35,40 @@ class DoctorTest {
         assertEquals(Health.FAIL, server.health());
         assertTrue(server.found().startsWith("cores=2 spinning=4"), server::found);
         assertTrue(server.mend().contains("laptop"), server::mend);
+    }
+
+    @Test
+    void aCpuQuotaOfAnyAncestorWarnsOnlyUnderASpinningProfile() {
+        host.text("/proc/self/cgroup", "0::/a/b").text("/sys/fs/cgroup/a/b/cpu.max", "max 100000");
+        assertEquals(Health.OK, server("cpu-quota").health());
+
+        host.text("/sys/fs/cgroup/a/cpu.max", "150000 100000");
+        assertEquals(Health.WARN, server("cpu-quota").health());
+        assertEquals("quota=1.50 cores", server("cpu-quota").found());
+        assertEquals(Health.OK, laptop("cpu-quota").health());
+    }
+
+    @Test
+    void aCpuQuotaOfCgroupVersion1IsFound() {
+        host.text("/proc/self/cgroup", "4:cpu,cpuacct:/docker/1")
+                .text("/sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000");
+        host.text("/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1");
+        final ProcessorChecks pinned = new ProcessorChecks(host, Profile.named("pinned"));
+        assertEquals(Health.OK, pinned.cpuQuota().health());
+
+        host.text("/sys/fs/cgroup/cpu/cpu.cfs_quota_us", "50000");
+        assertEquals(Health.WARN, pinned.cpuQuota().health());
+    }
+
+    @Test
+    void thePinnedProfileNeedsTwoCores() {
+        final Profile pinned = Profile.named("pinned");
+        assertEquals(
+                Health.WARN,
+                new ProcessorChecks(host.processors(2), pinned).cores().health());
+        assertEquals(
+                Health.FAIL,
+                new ProcessorChecks(host.processors(1), pinned).cores().health());
     }
 
     @Test
@@ -173,7 +207,7 @@ class DoctorTest {
     @Test
     void checksThisMachine(@TempDir final Path directory) {
         final List<Finding> findings = Doctor.run(Profile.named("laptop"), directory.resolve("not/yet/there"));
-        assertEquals(10, findings.size());
+        assertEquals(11, findings.size());
         final Finding jvm = findings.get(0);
         assertEquals(Health.OK, jvm.health(), "tests run with tuning/jvm/required.args: " + jvm);
         for (final Finding finding : findings) {

@@ -60,7 +60,7 @@ class ProfileTest {
     @Test
     void anUnknownProfileIsNamedTogetherWithThoseThatExist() {
         final Exception refused = assertThrows(IllegalArgumentException.class, () -> Profile.named("mainframe"));
-        assertEquals("no such profile: profile=mainframe known=[laptop, server]", refused.getMessage());
+        assertEquals("no such profile: profile=mainframe known=[laptop, pinned, server]", refused.getMessage());
     }
 
     @ParameterizedTest

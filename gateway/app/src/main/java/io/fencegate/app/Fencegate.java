@@ -14,6 +14,8 @@ import io.fencegate.app.calls.WatchCommand;
 import io.fencegate.app.calls.WriteCommand;
 import io.fencegate.app.cli.ColorChoice;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.cores.JitterCommand;
+import io.fencegate.app.cores.PlanCommand;
 import io.fencegate.app.demo.DemoCommand;
 import io.fencegate.app.journal.CheckpointCommand;
 import io.fencegate.app.journal.JournalCommand;
@@ -133,6 +135,8 @@ public final class Fencegate extends Program {
         commands.put("keygen", KeygenCommand::new);
         commands.put("credentials", CredentialsCommand::new);
         commands.put("doctor", DoctorCommand::new);
+        commands.put("plan", PlanCommand::new);
+        commands.put("jitter", JitterCommand::new);
         return commands;
     }
 }

@@ -289,7 +289,8 @@ public abstract class CallCommand implements Callable<Integer> {
         if (clientId().isPresent()) {
             config = config.withClientId(clientId().get());
         }
-        config = config.withLogin(login());
+        config = config.withLogin(login())
+                .withIdleStrategy(configuration.get(Settings.CLIENT_IDLE).strategies());
         if (hasSequencer()) {
             config = config.withSequencer(
                     configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),

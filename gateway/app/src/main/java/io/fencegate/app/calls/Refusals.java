@@ -52,7 +52,10 @@ final class Refusals {
                     ExitCode.NOT_REACHABLE,
                     "a write was sent and never answered, so it was accepted or not: " + facts(unanswered)
                             + "; fencegate read tells the last accepted record",
-                    new JsonObject().put("inDoubt", true).put("sequence", unanswered.sequence()));
+                    new JsonObject()
+                            .put("inDoubt", true)
+                            .put("sequence", unanswered.sequence())
+                            .put("sequenceLast", unanswered.sequenceLast()));
         }
         if (failure instanceof NotReachableException) {
             return unreachable(facts(failure), directory);

@@ -3,16 +3,12 @@ package io.fencegate.app.calls;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.OutputClosedException;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.Receipt;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,7 +38,6 @@ import picocli.CommandLine.Parameters;
                     + "in doubt; 4 the gateway has forgotten writes."
         })
 public final class WriteCommand extends CallCommand {
-    private static final System.Logger LOGGER = System.getLogger(WriteCommand.class.getName());
 
     @Parameters(paramLabel = "NAME", description = "Name of the resource: that of the ticket.")
     private String name;
@@ -98,16 +93,16 @@ public final class WriteCommand extends CallCommand {
             progress().close();
             tellIfHealed(writer.grant());
             payloadLengthMax = writer.payloadLengthMax();
-            int count = 0;
+            final ReceiptPrinter receipts = new ReceiptPrinter(terminal().out(), grant, json());
             if (files.isEmpty()) {
-                count = writeLines(writer);
+                writeLines(writer, receipts);
             } else {
                 for (final Path file : files) {
-                    write(writer, bytesOf(file));
-                    count++;
+                    receipts.accept(writer.write(bytesOf(file)));
+                    receipts.flush();
                 }
             }
-            if (count == 0) {
+            if (receipts.count() == 0) {
                 terminal()
                         .say("opened resource=" + name + " token=" + Shapes.token(grant.token())
                                 + ", and wrote nothing: the input was empty");
@@ -134,70 +129,38 @@ public final class WriteCommand extends CallCommand {
                 null);
     }
 
-    private int writeLines(final FencedWriter writer) throws IOException {
-        final InputStream in = new BufferedInputStream(terminal().in());
-        final ByteArrayOutputStream line = new ByteArrayOutputStream();
-        int count = 0;
-        for (int b = in.read(); b >= 0; b = in.read()) {
-            if (b == '\n') {
-                write(writer, line.toByteArray());
-                line.reset();
-                count++;
-            } else {
-                line.write(b);
-                requireLength(line.size(), "line=" + (count + 1));
+    private void writeLines(final FencedWriter writer, final ReceiptPrinter receipts) throws IOException {
+        final LineBatches lines = new LineBatches(terminal().in(), payloadLengthMax);
+        while (lines.nextBatch()) {
+            try {
+                writer.writeAll(lines, receipts);
+            } finally {
+                receipts.flush();
             }
         }
-        if (line.size() > 0) {
-            write(writer, line.toByteArray());
-            count++;
+        if (lines.isLineTooLong()) {
+            throw tooLarge("line=" + (receipts.count() + 1));
         }
-        return count;
     }
 
     private byte[] bytesOf(final Path file) throws IOException {
         // A pipe does not say how long it is.
         try (InputStream in = Files.newInputStream(file)) {
             final byte[] bytes = in.readNBytes(payloadLengthMax + 1);
-            requireLength(bytes.length, "file=" + file);
+            if (bytes.length > payloadLengthMax) {
+                throw tooLarge("file=" + file);
+            }
             return bytes;
         }
     }
 
-    private void requireLength(final long length, final String what) {
-        if (length > payloadLengthMax) {
-            throw new CommandException(
-                    ExitCode.REFUSED,
-                    "TOO_LARGE: a record is longer than the gateway takes: resource=" + name + " " + what
-                            + " payloadLengthMax=" + payloadLengthMax
-                            + "; what was printed before this line is written, split the rest",
-                    Shapes.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token())
-                            .put("payloadLengthMax", payloadLengthMax));
-        }
-    }
-
-    private void write(final FencedWriter writer, final byte[] payload) {
-        final Receipt receipt = writer.write(payload);
-        try {
-            print(receipt);
-        } catch (final OutputClosedException unread) {
-            // Nobody reads the receipts any more; what was asked for is to write.
-            LOGGER.log(System.Logger.Level.DEBUG, "not printed: sequence={0}", receipt.sequence());
-        }
-    }
-
-    private void print(final Receipt receipt) {
-        print(
-                Shapes.putToken(
-                                new JsonObject()
-                                        .put("verdict", receipt.verdict().name())
-                                        .put("resource", name),
-                                grant.token())
-                        .put("sequence", receipt.sequence())
-                        .put("generation", receipt.generation())
-                        .put("position", receipt.position()),
-                receipt.verdict() + " resource=" + name + " token=" + Shapes.token(grant.token()) + " sequence="
-                        + receipt.sequence() + " generation=" + receipt.generation() + " position="
-                        + receipt.position());
+    private CommandException tooLarge(final String what) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "TOO_LARGE: a record is longer than the gateway takes: resource=" + name + " " + what
+                        + " payloadLengthMax=" + payloadLengthMax
+                        + "; what was printed before this line is written, split the rest",
+                Shapes.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token())
+                        .put("payloadLengthMax", payloadLengthMax));
     }
 }

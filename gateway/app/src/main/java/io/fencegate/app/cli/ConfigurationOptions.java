@@ -41,7 +41,8 @@ public final class ConfigurationOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Settings for a kind of machine: laptop or server. Default: $FENCEGATE_PROFILE, else laptop.")
+            description = "Settings for a kind of machine: laptop, pinned or server."
+                    + " Default: $FENCEGATE_PROFILE, else laptop.")
     private String profile;
 
     @Option(

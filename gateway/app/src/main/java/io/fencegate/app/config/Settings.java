@@ -1,6 +1,7 @@
 package io.fencegate.app.config;
 
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -33,17 +34,16 @@ public final class Settings {
             "threads.mode",
             "shared",
             Readers.choice(ThreadsMode.class),
-            "shared: the threads share their cores with others, and sleep until the line has work for them;"
-                    + " dedicated: the line has a core of its own, of 4 or"
-                    + " more");
+            "shared: no thread has a core of its own; pinned: the event loop has one, and all other threads stay off it"
+                    + " (2 cores or more); dedicated: threads.cores places each thread (4 cores or more)");
 
     /** What a thread does when there is no work. */
     public static final Setting<ThreadsIdle> THREADS_IDLE = new Setting<>(
             "threads.idle",
             "backoff",
             Readers.choice(ThreadsIdle.class),
-            "what the line does without work; backoff: spin, yield, then sleep; yield; spin: never gives the core"
-                    + " away, which threads.cores has to name");
+            "what the event loop does without work; wake: sleep until woken; backoff: poll, sleeping up to 1 ms; yield;"
+                    + " spin; the last two need threads.mode=pinned or dedicated");
 
     /** Cores to pin to. */
     public static final Setting<List<Integer>> THREADS_CORES = new Setting<>(
@@ -52,7 +52,8 @@ public final class Settings {
             Readers.list(Readers.integer(0, 1023)),
             "cores of the gateway's threads, as 2,3,3, in the order "
                     + String.join(", ", Threading.NAMES)
-                    + "; those behind the list's end run anywhere; only with threads.mode=dedicated");
+                    + "; those behind the list's end run anywhere; that is for threads.mode=dedicated; with pinned,"
+                    + " the event loop's core alone, or empty for the one that plan proposes");
 
     /** Cores of the media driver. */
     public static final Setting<List<Integer>> DRIVER_CORES = new Setting<>(
@@ -232,6 +233,22 @@ public final class Settings {
                     + String.join(", ", NodeThread.LABELS)
                     + "; those behind the list's end run anywhere; nodes of one process share them");
 
+    /** What a node's threads do without work. */
+    public static final Setting<IdleMode> SEQUENCER_IDLE = new Setting<>(
+            "sequencer.idle",
+            "wake",
+            Readers.choice(IdleMode.class),
+            "what a sequencer's threads do without work; wake: sleep until woken; backoff: poll, sleeping up to 1 ms;"
+                    + " sleep: poll every 1 ms; yield; spin: needs four cores in sequencer.cores");
+
+    /** What a grant survives where all nodes share a process. */
+    public static final Setting<Durability> SEQUENCER_DURABILITY = new Setting<>(
+            "sequencer.durability",
+            "process",
+            Readers.choice(Durability.class),
+            "what a grant survives where all nodes run in one process; process: kill -9; disk: a power loss; a node"
+                    + " started with --node always syncs to disk");
+
     /** Media driver of a client. */
     public static final Setting<Optional<Path>> CLIENT_AERON_DIRECTORY = new Setting<>(
             "client.aeron.directory",
@@ -274,6 +291,13 @@ public final class Settings {
             "10s",
             Readers.durationMs(100, DAY_MS),
             "how long a command waits for its answer; an acquire adds its --wait");
+
+    /** How a client waits. */
+    public static final Setting<ClientIdle> CLIENT_IDLE = new Setting<>(
+            "client.idle",
+            "backoff",
+            Readers.choice(ClientIdle.class),
+            "how a command waits for a response; backoff: spin briefly, then sleep; sleep: poll every 1 ms; yield; spin");
 
     private Settings() {}
 
@@ -322,12 +346,15 @@ public final class Settings {
                 SEQUENCER_OPERATOR,
                 SEQUENCER_SNAPSHOT_LENGTH,
                 SEQUENCER_CORES,
+                SEQUENCER_IDLE,
+                SEQUENCER_DURABILITY,
                 CLIENT_AERON_DIRECTORY,
                 CLIENT_SEQUENCER_ENDPOINTS,
                 CLIENT_SEQUENCER_EGRESS,
                 CLIENT_GATEWAY_CHANNEL,
                 CLIENT_CREDENTIALS_FILE,
-                CLIENT_TIMEOUT);
+                CLIENT_TIMEOUT,
+                CLIENT_IDLE);
     }
 
     /**

@@ -13,7 +13,9 @@ public enum ThreadsIdle {
     /** Lets other threads run, and never sleeps. */
     YIELD(YieldingIdleStrategy::new),
     /** Never gives the core away. */
-    SPIN(BusySpinIdleStrategy::new);
+    SPIN(BusySpinIdleStrategy::new),
+    /** Spins briefly, then sleeps until it is woken; backs off where nobody can wake it. */
+    WAKE(BackoffIdleStrategy::new);
 
     private final Supplier<IdleStrategy> supplier;
 

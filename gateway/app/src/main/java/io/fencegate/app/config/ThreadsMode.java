@@ -5,5 +5,7 @@ public enum ThreadsMode {
     /** It shares its core with others, and wakes the agents that it gives work to. */
     SHARED,
     /** It has one, and may be pinned to it. */
-    DEDICATED
+    DEDICATED,
+    /** It has one, and every other thread of the process is kept off it. */
+    PINNED
 }

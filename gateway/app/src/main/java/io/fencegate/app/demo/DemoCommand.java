@@ -41,7 +41,10 @@ public final class DemoCommand implements Callable<Integer> {
             description = "The same clients with a naive storage that checks no tokens: shows the corrupted file.")
     private boolean unfenced;
 
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "Profile of the demo's servers: laptop (default), pinned or server.")
     private String profile;
 
     /**

@@ -11,6 +11,8 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.sequencer.driver.WakingDriver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,16 @@ final class DriverThreads {
                 .sharedNetworkThreadFactory(named(threads, NETWORK))
                 .sharedThreadFactory(named(threads, DRIVER))
                 .asyncExecutorThreadFactory(named(threads, EXECUTOR));
+    }
+
+    /** Lets a driver sleep until it is woken, unless Aeron's own settings say how it idles. @return the context */
+    static MediaDriver.Context sleepUntilWoken(final MediaDriver.Context context) {
+        final ThreadingMode mode = io.aeron.driver.Configuration.threadingMode();
+        final boolean hasOneNetworkThread = mode == ThreadingMode.SHARED || mode == ThreadingMode.SHARED_NETWORK;
+        final String idle = System.getProperty(IDLE_SETTINGS.get(mode == ThreadingMode.SHARED ? DRIVER : NETWORK));
+        return hasOneNetworkThread && idle == null && WakingDriver.isSupported()
+                ? WakingDriver.configure(context.threadingMode(mode), new LocalDriver(context.aeronDirectoryName()))
+                : context;
     }
 
     /** Aeron names them after the driver's folder, or by more letters than the kernel keeps, and top shows. */

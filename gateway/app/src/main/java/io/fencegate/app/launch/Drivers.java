@@ -2,17 +2,16 @@ package io.fencegate.app.launch;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.exceptions.ActiveDriverException;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.sequencer.driver.SoundReceiveEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.BackoffIdleStrategy;
 
 /**
  * The media driver of a system.
@@ -56,12 +55,13 @@ public final class Drivers {
         final Path aeronDirectory = directory(configuration, directory);
         SharedMemory.require(List.of(aeronDirectory));
         try {
+            final MediaDriver.Context context = SoundReceiveEndpoint.with(new MediaDriver.Context())
+                    .aeronDirectoryName(aeronDirectory.toString())
+                    .dirDeleteOnStart(isOurs)
+                    .dirDeleteOnShutdown(true)
+                    .warnIfDirectoryExists(false);
             final MediaDriver driver = assembly.add(
-                    MediaDriver.launch(DriverThreads.pin(threads, SoundReceiveEndpoint.with(new MediaDriver.Context()))
-                            .aeronDirectoryName(aeronDirectory.toString())
-                            .dirDeleteOnStart(isOurs)
-                            .dirDeleteOnShutdown(true)
-                            .warnIfDirectoryExists(false)));
+                    MediaDriver.launch(DriverThreads.sleepUntilWoken(DriverThreads.pin(threads, context))));
             SharedMemory.protect(aeronDirectory);
             return driver;
         } catch (final ActiveDriverException active) {
@@ -85,11 +85,8 @@ public final class Drivers {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> IoUtil.delete(aeronDirectory.toFile(), true), "remove-driver-folder"));
-        final MediaDriver driver = MediaDriver.launch(SoundReceiveEndpoint.with(new MediaDriver.Context())
+        final MediaDriver driver = EmbeddedDriver.launch(SoundReceiveEndpoint.with(new MediaDriver.Context())
                 .aeronDirectoryName(aeronDirectory.toString())
-                .threadingMode(ThreadingMode.SHARED)
-                // Whatever a file says of the system's own driver: a command has no core to spin on.
-                .sharedIdleStrategy(new BackoffIdleStrategy())
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true));
         SharedMemory.protect(aeronDirectory);

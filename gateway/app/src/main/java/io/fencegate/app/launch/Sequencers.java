@@ -5,10 +5,13 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.FreePorts;
+import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.NodeThread;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
@@ -18,12 +21,15 @@ import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +67,11 @@ public final class Sequencers {
             final Admission admission,
             final Assembly assembly) {
         final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
+        if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
+            throw new ConfigurationException(
+                    "nodes of one process share their cores and cannot spin: sequencer.idle=spin" + " nodes=" + nodes
+                            + "; use --nodes 1, or one process for each node");
+        }
         final PinnedThreads threads = threads(configuration);
         ThreadLayout.requireApart(threads, configuration);
         requireSameNodes(directory, nodes);
@@ -74,7 +85,9 @@ public final class Sequencers {
                     SequencerConfig.embedded(FreePorts.find("localhost", nodes), directory, aeronDirectory, keys)
                             .stream()
                             .map(config -> config.withAdmission(admission)
+                                    .withStorage(storage(configuration, config))
                                     .withUpkeep(upkeep(configuration))
+                                    .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                                     .withThreads(thread -> threads.named(thread.label())))
                             .toList();
             final SequencerCluster cluster = assembly.add(SequencerCluster.launch(configs, new Nodes()));
@@ -132,6 +145,7 @@ public final class Sequencers {
                     SequencerConfig.deployed(node, members, directory.resolve("node" + node), aeronDirectory, keys)
                             .withAdmission(admission)
                             .withUpkeep(upkeep(configuration))
+                            .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),
                     new Nodes()));
             SharedMemory.protect(aeronDirectory);
@@ -152,13 +166,23 @@ public final class Sequencers {
         }
     }
 
+    private static NodeStorage storage(final Configuration configuration, final SequencerConfig node) {
+        final int fileSyncLevel = configuration.get(Settings.SEQUENCER_DURABILITY) == Durability.DISK ? 1 : 0;
+        return NodeStorage.of(node.directory(), node.aeronDirectory(), fileSyncLevel);
+    }
+
     private static UpkeepConfig upkeep(final Configuration configuration) {
         return UpkeepConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH));
     }
 
     private static PinnedThreads threads(final Configuration configuration) {
+        final Map<String, String> spinning = new LinkedHashMap<>();
+        if (configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
+            EnumSet.range(NodeThread.DRIVER, NodeThread.SERVICE)
+                    .forEach(thread -> spinning.put(thread.label(), "sequencer.idle=spin"));
+        }
         return PinnedThreads.of(
-                configuration, Settings.SEQUENCER_CORES, NodeThread.LABELS, Map.of(), Processors.ofMachine());
+                configuration, Settings.SEQUENCER_CORES, NodeThread.LABELS, spinning, Processors.ofMachine());
     }
 
     /** A node whose ports are not its own would start, and be alone for ever. */

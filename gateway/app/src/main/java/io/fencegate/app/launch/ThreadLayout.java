@@ -35,24 +35,31 @@ final class ThreadLayout {
     static Threading of(final Configuration configuration, final Processors processors) {
         final ThreadsIdle idle = configuration.get(Settings.THREADS_IDLE);
         final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
+        if (configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
+            return idling(Threading.SHARED, idle);
+        }
         if (configuration.get(Settings.THREADS_MODE) == ThreadsMode.SHARED) {
-            if (idle != ThreadsIdle.BACKOFF || !cores.isEmpty()) {
+            if (idle == ThreadsIdle.SPIN || idle == ThreadsIdle.YIELD || !cores.isEmpty()) {
                 throw new ConfigurationException("threads that share their cores back off and are not pinned:"
                         + " threads.mode=shared threads.idle=" + configuration.text(Settings.THREADS_IDLE)
                         + " threads.cores=" + configuration.text(Settings.THREADS_CORES)
-                        + "; set threads.mode=dedicated");
+                        + "; set threads.mode=dedicated, or use --profile pinned");
             }
-            return Threading.SHARED;
+            return idle == ThreadsIdle.WAKE ? Threading.SHARED.withWakeUps() : Threading.SHARED;
         }
         final int count = processors.with(cores);
         if (count < DEDICATED_CORES_MIN) {
             throw new ConfigurationException("threads.mode=dedicated needs " + DEDICATED_CORES_MIN
                     + " cores or more: cores=" + count + "; set threads.mode=shared and threads.idle=backoff,"
-                    + " or choose the profile laptop");
+                    + " or choose the profile laptop or pinned");
         }
         final PinnedThreads threads = pinned(configuration, processors);
         requireApartFromDriver(threads, configuration, processors);
-        return Threading.DEDICATED.withLine(idle::newStrategy).withThreads(threads.byName());
+        return idling(Threading.DEDICATED, idle).withThreads(threads.byName());
+    }
+
+    private static Threading idling(final Threading threading, final ThreadsIdle idle) {
+        return idle == ThreadsIdle.WAKE ? threading.withWakeUps() : threading.withLine(idle::newStrategy);
     }
 
     /**
@@ -63,7 +70,7 @@ final class ThreadLayout {
      * @throws ConfigurationException that names two that would keep each other waiting
      */
     static void requireApart(final PinnedThreads others, final Configuration configuration) {
-        if (others.isEmpty()) {
+        if (others.isEmpty() || configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
             return;
         }
         final Processors processors = Processors.ofMachine();

@@ -6,12 +6,15 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.tuning.Doctor;
 import io.fencegate.tuning.Finding;
 import io.fencegate.tuning.Health;
 import io.fencegate.tuning.Profile;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,9 +59,8 @@ public final class DoctorCommand implements Callable<Integer> {
             ConfigurationOptions.print(settings, terminal, output.json());
             return ExitCode.DONE.code();
         }
-        final List<Finding> findings = Doctor.run(
-                Profile.named(options.profileName(terminal)),
-                Gateways.journalOf(settings, options.directory(terminal)));
+        final List<Finding> findings =
+                Doctor.run(effectiveProfile(settings), Gateways.journalOf(settings, options.directory(terminal)));
         boolean failed = false;
         for (final Finding finding : findings) {
             failed |= finding.health() == Health.FAIL;
@@ -79,5 +81,20 @@ public final class DoctorCommand implements Callable<Integer> {
             }
         }
         return (failed ? ExitCode.REFUSED : ExitCode.DONE).code();
+    }
+
+    /** The profile with the user's settings of threads and cores applied. */
+    private Profile effectiveProfile(final Configuration configuration) {
+        final Profile profile = Profile.named(options.profileName(terminal));
+        final Map<String, String> values = profile.values();
+        for (final Setting<?> setting : List.of(
+                Settings.THREADS_MODE,
+                Settings.THREADS_IDLE,
+                Settings.THREADS_CORES,
+                Settings.DRIVER_CORES,
+                Settings.SEQUENCER_IDLE)) {
+            values.put(setting.name(), configuration.text(setting).toLowerCase(Locale.ROOT));
+        }
+        return profile.withValues(values::get);
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.app.roles;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
@@ -47,6 +48,7 @@ public final class GatewayCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+        final Optional<Pinning> pinning = Pinning.of(configuration);
         final String aeronDirectory =
                 Drivers.directory(configuration, directory).toString();
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
@@ -55,6 +57,7 @@ public final class GatewayCommand extends RoleCommand {
                 configuration,
                 keys.isPresent(),
                 terminal());
+        pinning.map(Pinning::apply).ifPresent(terminal()::say);
         return new Endpoints()
                 .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
                 .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);

@@ -3,6 +3,7 @@ package io.fencegate.app.roles;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Drivers;
@@ -59,6 +60,7 @@ public final class UpCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+        final Optional<Pinning> pinning = Pinning.of(configuration);
         // 1. The folder is ours, and has a key.
         assembly.add(StateDirectory.claim(directory, "up"));
         final Floor told = Gateways.floorOf(configuration, directory, floor.floor());
@@ -82,6 +84,7 @@ public final class UpCommand extends RoleCommand {
                 true,
                 terminal());
         StateDirectory.markJournal(directory);
+        pinning.map(Pinning::apply).ifPresent(terminal()::say);
 
         // 5. Now the others may come.
         final Endpoints endpoints = new Endpoints()

@@ -1,0 +1,31 @@
+package io.fencegate.app.config;
+
+import io.fencegate.client.ClientConfig;
+import java.util.function.Supplier;
+import org.agrona.concurrent.BusySpinIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
+
+/** How a command waits for a response. */
+public enum ClientIdle {
+    /** Spins and yields briefly, then sleeps. */
+    BACKOFF(ClientConfig.IDLE_STRATEGIES_DEFAULT),
+    /** Sleeps a millisecond between polls. */
+    SLEEP(SleepingMillisIdleStrategy::new),
+    /** Lets other threads run, and never sleeps. */
+    YIELD(YieldingIdleStrategy::new),
+    /** Never gives the core away. */
+    SPIN(BusySpinIdleStrategy::new);
+
+    private final Supplier<IdleStrategy> strategies;
+
+    ClientIdle(final Supplier<IdleStrategy> strategies) {
+        this.strategies = strategies;
+    }
+
+    /** For the client's configuration. @return creates a new strategy at each call */
+    public Supplier<IdleStrategy> strategies() {
+        return strategies;
+    }
+}

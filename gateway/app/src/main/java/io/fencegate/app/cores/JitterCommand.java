@@ -1,0 +1,144 @@
+package io.fencegate.app.cores;
+
+import io.fencegate.app.calls.Durations;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.CpuList;
+import io.fencegate.tuning.cpu.Jitter;
+import io.fencegate.tuning.cpu.KernelFiles;
+import io.fencegate.tuning.cpu.Topology;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.SystemNanoClock;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code jitter}: measures how undisturbed a core is. */
+@Command(
+        name = "jitter",
+        description =
+                "Spin on one core and count how often, and for how long, the thread is interrupted. A pinned"
+                        + " event loop on that core sees the same delays. Do not run it on the core of a gateway that is serving.",
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate jitter --core 1 --duration 10s",
+            "",
+            "Exit codes: 0 measured; 2 wrong usage, or the core cannot be used."
+        })
+public final class JitterCommand implements Callable<Integer> {
+    private static final long DURATION_MIN_MS = 10;
+    private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    @Option(
+            names = "--core",
+            paramLabel = "N",
+            description = "The core to measure. Default: the one that plan proposes for the event loop.")
+    private Integer core;
+
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            defaultValue = "5s",
+            description = "How long to measure, 10ms to 24h (default: ${DEFAULT-VALUE}).")
+    private String duration;
+
+    /** Creates the command. @param terminal for its output */
+    public JitterCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        final Configuration configuration = options.read(terminal, List.of(), Map.of());
+        if (options.printOnly()) {
+            ConfigurationOptions.print(configuration, terminal, output.json());
+        } else {
+            final long durationNs =
+                    Durations.read("--duration", duration, DURATION_MIN_MS).toNanos();
+            final int cpu = core != null
+                    ? core
+                    : Pinning.plan(configuration).eventLoop().id();
+            final Jitter jitter = measure(cpu, durationNs);
+            terminal.print(output.json() ? json(cpu, jitter).toString() : text(cpu, jitter));
+        }
+        return ExitCode.DONE.code();
+    }
+
+    /** Measures on a new thread, so that the caller's affinity stays as it is. */
+    private static Jitter measure(final int cpu, final long durationNs) {
+        final KernelFiles files = new LinuxHost()::text;
+        return Topology.find(files, cpu)
+                .flatMap(found -> CompletableFuture.supplyAsync(
+                                () -> spinOn(cpu, durationNs), task -> new Thread(task, "jitter").start())
+                        .join())
+                .orElseThrow(() -> new CommandException(
+                        ExitCode.USAGE,
+                        "cannot run on that core: core=" + cpu + " usable="
+                                + CpuList.format(Topology.read(files).ids())));
+    }
+
+    private static Optional<Jitter> spinOn(final int cpu, final long durationNs) {
+        if (!new ProcessThreads().tryMove(0, Set.of(cpu))) {
+            return Optional.empty();
+        }
+        Jitter.measure(SystemNanoClock.INSTANCE, WARM_UP_NS);
+        return Optional.of(Jitter.measure(SystemNanoClock.INSTANCE, durationNs));
+    }
+
+    private static JsonObject json(final int cpu, final Jitter jitter) {
+        final JsonObject json = new JsonObject()
+                .put("core", cpu)
+                .put("elapsedNs", jitter.elapsedNs())
+                .put("lostNs", jitter.lostNs())
+                .put("longestNs", jitter.longestNs());
+        for (int i = 0; i < jitter.counts().size(); i++) {
+            json.put("atLeast" + thresholdUs(i) + "Us", jitter.counts().get(i).longValue());
+        }
+        return json;
+    }
+
+    private static String text(final int cpu, final Jitter jitter) {
+        final double seconds = jitter.elapsedNs() / 1e9;
+        final StringBuilder text = new StringBuilder(String.format(
+                Locale.ROOT,
+                "Core %d lost %.3f %% of %.2f s; the longest interruption took %.1f us.%n%n%12s %14s %12s",
+                cpu,
+                jitter.lostPercent(),
+                seconds,
+                jitter.longestNs() / 1e3,
+                "AT LEAST",
+                "INTERRUPTIONS",
+                "PER SECOND"));
+        for (int i = 0; i < jitter.counts().size(); i++) {
+            final long count = jitter.counts().get(i);
+            text.append(String.format(Locale.ROOT, "%n%9d us %14d %12.1f", thresholdUs(i), count, count / seconds));
+        }
+        return text.toString();
+    }
+
+    private static long thresholdUs(final int index) {
+        return TimeUnit.NANOSECONDS.toMicros(Jitter.THRESHOLDS_NS.get(index));
+    }
+}

@@ -1,0 +1,122 @@
+package io.fencegate.app.cores;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.ThreadsMode;
+import io.fencegate.app.cores.ProcessThreads.Task;
+import io.fencegate.storage.Threading;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.CorePlan;
+import io.fencegate.tuning.cpu.CpuList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * {@code threads.mode=pinned}: puts the event loop on its core and every other thread of the process on the others. A thread
+ * that starts later inherits the affinity of the one that starts it, and the event loop starts none.
+ *
+ * <p>The main thread.
+ */
+public final class Pinning {
+    /** A thread that starts during a pass may inherit the old affinity, so passes repeat until one changes nothing. */
+    private static final int PASSES_MAX = 20;
+
+    private final CorePlan plan;
+    private final Set<Integer> configuredCores = new TreeSet<>();
+
+    private Pinning(final Configuration configuration) {
+        plan = plan(configuration);
+        for (final Setting<List<Integer>> setting : List.of(Settings.DRIVER_CORES, Settings.SEQUENCER_CORES)) {
+            if (configuration.get(setting).contains(plan.eventLoop().id())) {
+                throw new ConfigurationException("no other thread can have the event loop's core: core="
+                        + plan.eventLoop().id() + " " + setting.name() + "=" + configuration.text(setting)
+                        + "; choose another core there or in threads.cores");
+            }
+            configuredCores.addAll(configuration.get(setting));
+        }
+    }
+
+    /**
+     * Plans, and changes nothing yet.
+     *
+     * @param configuration of the process
+     * @return empty in the other modes
+     * @throws ConfigurationException if this host has no cores for the configuration
+     */
+    public static Optional<Pinning> of(final Configuration configuration) {
+        return configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED
+                ? Optional.of(new Pinning(configuration))
+                : Optional.empty();
+    }
+
+    /** The layout for this host, around the core that {@code threads.cores} names first, if it names any. */
+    static CorePlan plan(final Configuration configuration) {
+        final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
+        if (cores.size() > 1 && configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
+            throw new ConfigurationException("threads.mode=pinned takes one core, the event loop's: threads.cores="
+                    + configuration.text(Settings.THREADS_CORES) + "; name one, or none");
+        }
+        try {
+            return CorePlan.of(new LinuxHost()::text, cores.stream().findFirst());
+        } catch (final IllegalArgumentException unusable) {
+            throw new ConfigurationException(unusable.getMessage()
+                    + "; give the process more cores, change threads.cores, or use --profile laptop");
+        }
+    }
+
+    /**
+     * Moves the threads, once all parts are launched, and reads their affinities back from the kernel.
+     *
+     * @return the verified affinities, for the operator
+     * @throws CommandException USAGE if a thread cannot be moved
+     */
+    public String apply() {
+        final ProcessThreads threads = new ProcessThreads();
+        List<Task> misplaced = List.of();
+        for (int pass = 0; pass < PASSES_MAX; pass++) {
+            final List<Task> tasks = threads.list();
+            misplaced = tasks.stream()
+                    .filter(task -> !task.cpus().equals(placeOf(task)))
+                    .toList();
+            if (misplaced.isEmpty() && tasks.stream().anyMatch(Pinning::isEventLoop)) {
+                return describe(tasks);
+            }
+            misplaced.forEach(task -> threads.tryMove(task.id(), placeOf(task)));
+        }
+        throw new CommandException(
+                ExitCode.USAGE,
+                "cannot set the threads' affinities: eventLoopCore="
+                        + plan.eventLoop().id() + " otherCores=" + CpuList.format(plan.others()) + " threads="
+                        + misplaced.stream().map(Task::name).toList()
+                        + "; allow sched_setaffinity on these cores, or use --profile laptop");
+    }
+
+    private Set<Integer> placeOf(final Task task) {
+        if (isEventLoop(task)) {
+            return Set.of(plan.eventLoop().id());
+        }
+        final boolean isPinnedBySetting = task.cpus().size() == 1 && configuredCores.containsAll(task.cpus());
+        return isPinnedBySetting ? task.cpus() : plan.others();
+    }
+
+    private static boolean isEventLoop(final Task task) {
+        return task.name().equals(Threading.LINE);
+    }
+
+    private String describe(final List<Task> tasks) {
+        final List<Task> others =
+                tasks.stream().filter(task -> !isEventLoop(task)).toList();
+        final Set<Integer> cpus =
+                others.stream().flatMap(task -> task.cpus().stream()).collect(Collectors.toSet());
+        return "affinities verified: eventLoopCore=" + plan.eventLoop().id() + " isolated="
+                + plan.eventLoop().isIsolated() + " otherCores=" + CpuList.format(cpus) + " otherThreads="
+                + others.size();
+    }
+}

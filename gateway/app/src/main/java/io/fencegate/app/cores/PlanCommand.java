@@ -1,0 +1,122 @@
+package io.fencegate.app.cores;
+
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.tuning.cpu.CorePlan;
+import io.fencegate.tuning.cpu.CpuList;
+import io.fencegate.tuning.cpu.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code plan}: proposes a core layout. */
+@Command(
+        name = "plan",
+        description =
+                "Propose a core layout for --profile pinned on this host, from its SMT siblings, NUMA nodes,"
+                        + " isolated cores and cpuset. Prints settings, systemd affinity and kernel arguments; changes nothing.",
+        footer = {
+            "",
+            "Examples:",
+            "  $ fencegate plan",
+            "  $ fencegate plan --set threads.cores=1",
+            "",
+            "Exit codes: 0 printed; 2 wrong usage, or fewer than 2 usable cores."
+        })
+public final class PlanCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    /** Creates the command. @param terminal for its output */
+    public PlanCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        final Configuration configuration = options.read(terminal, List.of(), Map.of());
+        if (options.printOnly()) {
+            ConfigurationOptions.print(configuration, terminal, output.json());
+        } else {
+            final CorePlan plan = Pinning.plan(configuration);
+            terminal.print(output.json() ? json(plan).toString() : text(plan));
+        }
+        return ExitCode.DONE.code();
+    }
+
+    private static List<String> settings(final CorePlan plan) {
+        return List.of(Settings.THREADS_CORES.name() + "=" + plan.eventLoop().id());
+    }
+
+    private static List<String> systemd(final CorePlan plan) {
+        final Set<Integer> all = new TreeSet<>(plan.others());
+        all.add(plan.eventLoop().id());
+        final List<String> lines = new ArrayList<>(
+                List.of("[Service]", "Environment=FENCEGATE_PROFILE=pinned", "CPUAffinity=" + CpuList.format(all)));
+        if (nodes(plan) > 1) {
+            lines.addAll(List.of(
+                    "NUMAPolicy=preferred", "NUMAMask=" + plan.eventLoop().node()));
+        }
+        return lines;
+    }
+
+    private static long nodes(final CorePlan plan) {
+        return plan.topology().usable().stream()
+                .map(Topology.Cpu::node)
+                .distinct()
+                .count();
+    }
+
+    private static JsonObject json(final CorePlan plan) {
+        return new JsonObject()
+                .put("usableCores", CpuList.format(plan.topology().ids()))
+                .put("eventLoopCore", plan.eventLoop().id())
+                .put("numaNode", plan.eventLoop().node())
+                .put("isolated", plan.eventLoop().isIsolated())
+                .put("reservedCores", CpuList.format(plan.reserved()))
+                .put("otherCores", CpuList.format(plan.others()))
+                .put("settings", settings(plan))
+                .put("systemd", systemd(plan))
+                .put("kernelArguments", plan.kernelArguments())
+                .put("warnings", plan.warnings());
+    }
+
+    private static String text(final CorePlan plan) {
+        final List<String> lines = new ArrayList<>();
+        lines.add("Usable cores:   " + CpuList.format(plan.topology().ids()));
+        lines.add("Event loop:     " + plan.eventLoop().id() + " (NUMA node "
+                + plan.eventLoop().node() + ")");
+        lines.add("Keep free:      " + CpuList.format(plan.reserved()));
+        lines.add("Other threads:  " + CpuList.format(plan.others()));
+        plan.warnings().forEach(warning -> lines.add("Warning:        " + warning));
+        section(lines, "Settings, for --profile pinned --config FILE", settings(plan));
+        section(lines, "systemd: systemctl edit fencegate-gateway", systemd(plan));
+        section(
+                lines,
+                "systemd: the driver, sequencer and clients on this host",
+                List.of("[Service]", "CPUAffinity=" + CpuList.format(plan.others())));
+        section(lines, "Kernel arguments", List.of(plan.kernelArguments()));
+        return String.join("\n", lines);
+    }
+
+    private static void section(final List<String> lines, final String title, final List<String> body) {
+        lines.add("");
+        lines.add("# " + title);
+        lines.addAll(body);
+    }
+}
