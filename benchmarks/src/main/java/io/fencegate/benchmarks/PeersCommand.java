@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         description =
                 "Measure fenced writes and locks of other systems beside ours, in turns in one run: same payload, same"
                         + " number of writers, same durability class. A peer that is not installed is skipped, and said"
-                        + " to be. A lock is acquired and given back by one client.",
+                        + " to be. A lock is acquired and given back by one client. Fencegate runs in its own process,"
+                        + " with the profiles laptop and pinned; writes go back to back and at 200 a second.",
         footer = {
             "",
             "Exit codes: 0 measured or skipped; 2 wrong usage; 4 a peer broke or an answer was wrong; 130 stopped by"

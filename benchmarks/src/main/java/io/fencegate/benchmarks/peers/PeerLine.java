@@ -4,77 +4,77 @@ import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.peers.load.Block;
-import java.util.ArrayList;
+import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * One line of the peers' table: the blocks of a peer, and of ours in the same rounds. Immutable.
+ * The samples of a peer under one workload, and Fencegate's from the same rounds. Immutable.
  *
- * @param title of the peer
- * @param version of its server
- * @param what is measured, in a few words
- * @param unlike what is not the same as with ours
- * @param part of the table: class and number of writers
- * @param peer its blocks
- * @param udpTitle what ours is called in the first column of ratios: a lease beside a lock
- * @param udp the blocks of ours of the same rounds
- * @param ipcTitle what ours is called in the second; {@link #NO_TITLE} of a lock, beside which there is one of ours
- * @param ipc the blocks of ours of the same rounds; empty where there is only one of ours
+ * @param version of the peer's server
+ * @param operation what the peer does, in a few words
+ * @param unlike how the peer differs from Fencegate
+ * @param workload of all subjects
+ * @param peer its samples
+ * @param ours one series for each profile and transport
  * @param roundsWanted how many rounds there should be
  */
 record PeerLine(
-        String title,
         String version,
-        String what,
+        String operation,
         String unlike,
-        String part,
-        List<Block> peer,
-        String udpTitle,
-        List<Block> udp,
-        String ipcTitle,
-        List<Block> ipc,
+        Workload workload,
+        Series peer,
+        List<Series> ours,
         int roundsWanted) {
-    /** There is no second one of ours. */
-    static final String NO_TITLE = "";
-
-    PeerLine {
-        peer = List.copyOf(peer);
-        udp = List.copyOf(udp);
-        ipc = List.copyOf(ipc);
-    }
-
-    /** Whether a lock is measured, and not writes. */
-    boolean isLock() {
-        return ipcTitle.isEmpty();
-    }
-
-    /** One row for each of ours: how many times as long as ours. */
-    List<Measure> rows() {
-        final List<Measure> rows = new ArrayList<>();
-        rows.add(row(udpTitle, udp));
-        if (!isLock()) {
-            rows.add(row(ipcTitle, ipc));
+    /** One sample of each round. */
+    record Series(String title, List<Sample> samples) {
+        List<Block> blocks() {
+            return samples.stream().map(Sample::block).toList();
         }
-        return rows;
+
+        Histogram merged() {
+            final Histogram all = Block.emptyHistogram();
+            blocks().forEach(block -> all.add(block.histogram()));
+            return all;
+        }
+
+        /** A mean, because the kernel counts CPU time in ticks of 10 ms. */
+        long cpuPercent(final ToDoubleFunction<Sample> cores) {
+            return Math.round(
+                    100 * samples.stream().mapToDouble(cores).average().orElse(0));
+        }
+
+        private String cpuNote() {
+            return "CPU of " + title + ": server " + cpuPercent(Sample::serverCores) + " %, clients "
+                    + cpuPercent(Sample::clientCores) + " %";
+        }
     }
 
-    private Measure row(final String ours, final List<Block> blocks) {
-        final Measure row = Measure.ratio(
-                "",
-                what + ": p50 beside " + ours,
-                Goal.reported(),
-                new Paired<>(peer, blocks, roundsWanted),
-                Block::p50Us,
-                new Measure.Names(title, ours),
-                "us");
-        return peer.isEmpty() ? row : row.withNote("version " + version + "; unlike: " + unlike);
+    String title() {
+        return peer.title();
     }
 
-    /** All blocks of one as one distribution. */
-    static Histogram merged(final List<Block> blocks) {
-        final Histogram all = Block.emptyHistogram();
-        blocks.forEach(block -> all.add(block.histogram()));
-        return all;
+    String what() {
+        return operation + "; " + workload;
+    }
+
+    /** One row for each of ours: how many times as long the peer takes. */
+    List<Measure> rows() {
+        return ours.stream().map(this::row).toList();
+    }
+
+    private Measure row(final Series own) {
+        return Measure.ratio(
+                        "",
+                        what() + ": p50 beside " + own.title(),
+                        Goal.reported(),
+                        new Paired<>(peer.blocks(), own.blocks(), roundsWanted),
+                        Block::p50Us,
+                        new Measure.Names(title(), own.title()),
+                        "us")
+                .withNote("version " + version + "; unlike: " + unlike)
+                .withNote(peer.cpuNote() + "; " + own.cpuNote());
     }
 }

@@ -1,11 +1,13 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.app.launch.Assembly;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.server.Libraries;
 import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.peers.server.ServerProcess;
 import io.fencegate.benchmarks.peers.subject.LoadProcess;
+import io.fencegate.benchmarks.peers.subject.Subject;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
@@ -18,8 +20,8 @@ import java.util.List;
 
 /**
  * What others pay for a fenced write, beside ours: each peer's server on this machine, its own client library in a process
- * of its own, the same payload, as many writers as ours, in turns with a gateway over UDP on the loopback interface and
- * one over IPC; and what they pay for a lock whose grants are numbered, in turns with a lease of a sequencer of one node.
+ * of its own, the same payload, as many writers as ours, in turns with the packaged server over UDP on the loopback interface
+ * and over IPC; and what they pay for a lock whose grants are numbered, in turns with a lease of a sequencer of one node.
  * Durability classes are never mixed.
  *
  * <p>Before any figure is taken each subject must refuse a write under a stale token, and afterwards the very writers that
@@ -33,6 +35,7 @@ public final class PeersRig implements Rig {
     private final PeersSize size;
     private final List<PeerSystem> systems;
     private final Libraries libraries;
+    private final List<String> launcher;
 
     /**
      * A rig for all peers.
@@ -54,10 +57,19 @@ public final class PeersRig implements Rig {
     public static PeersRig of(final Path home, final PeersSize size) {
         final Libraries libraries =
                 Libraries.under(home.resolve("benchmarks/target/peers").toAbsolutePath());
-        return new PeersRig(size, PeerSystems.all(Programs.ofMachine(), libraries), libraries);
+        return new PeersRig(
+                size,
+                PeerSystems.all(Programs.ofMachine(), libraries),
+                libraries,
+                List.of(home.resolve("fencegate").toAbsolutePath().toString()));
     }
 
-    PeersRig(final PeersSize size, final List<PeerSystem> systems, final Libraries libraries) {
+    PeersRig(
+            final PeersSize size,
+            final List<PeerSystem> systems,
+            final Libraries libraries,
+            final List<String> launcher) {
+        this.launcher = launcher;
         this.size = size;
         this.systems = List.copyOf(systems);
         this.libraries = libraries;
@@ -126,8 +138,15 @@ public final class PeersRig implements Rig {
                 final Path data = Files.createDirectories(scratch.directory().resolve("server"));
                 final Path clients = Files.createDirectories(scratch.directory().resolve("clients"));
                 try (ServerProcess server = system.server().start(data, durability.isSynced());
-                        LoadProcess load = new LoadProcess(command(system, server.port()), clients)) {
-                    new PeerRun(run, wanted, system, durability, load, scratch).measure(line -> add(line, rows, table));
+                        LoadProcess load = new LoadProcess(command(system, server.port()), clients);
+                        Assembly deployments = new Assembly(() -> false)) {
+                    final List<Deployment> ours = new ArrayList<>();
+                    for (final String profile : wanted.profiles()) {
+                        ours.add(deployments.add(
+                                new Deployment(launcher, profile, scratch.directory(), durability.isSynced())));
+                    }
+                    final Subject peer = new Subject(system.title(), server.handle(), load);
+                    new PeerRun(run, wanted, system, durability, peer, ours).measure(line -> add(line, rows, table));
                 }
             } catch (final WrongAnswerException wrong) {
                 broken(what, wrong.getMessage(), rows, table);
@@ -138,7 +157,7 @@ public final class PeersRig implements Rig {
     }
 
     private static void add(final PeerLine line, final List<Measure> rows, final PeersTable table) {
-        if (line.peer().isEmpty()) {
+        if (line.peer().samples().isEmpty()) {
             final String reason = "stopped before one round was whole";
             rows.add(Measure.skipped("", line.title() + ", " + line.what(), Goal.reported(), reason));
             table.skip(line.title() + ", " + line.what(), reason);

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
  * How much of what is measured. Immutable.
  *
  * @param names of the peers, in the order of the table
+ * @param profiles of Fencegate's servers
  * @param writers how many at a time, one line of the table each
+ * @param rates writes a second of each writer, one line each; 0 for back to back
  * @param length bytes of a payload
  * @param warmups rounds that are not counted
  * @param rounds that are
@@ -17,7 +19,9 @@ import java.util.concurrent.TimeUnit;
  */
 public record PeersSize(
         List<String> names,
+        List<String> profiles,
         List<Integer> writers,
+        List<Integer> rates,
         int length,
         int warmups,
         int rounds,
@@ -34,6 +38,12 @@ public record PeersSize(
 
     private static final int LENGTH = 64;
     private static final int ROUNDS = 10;
+    private static final List<Integer> RATES = List.of(0, 200);
+    private static final List<String> PROFILES =
+            Runtime.getRuntime().availableProcessors() < 2 ? List.of("laptop") : List.of("laptop", "pinned");
+
+    /** A spinning server is stopped for several blocks in a row, which must stay well below Aeron's timeouts. */
+    private static final double BLOCK_MAX_SECONDS = 0.5;
 
     /** Freezes the lists. */
     public PeersSize {
@@ -49,11 +59,31 @@ public record PeersSize(
     /** All peers, as much of each as a rig measures. @param effort of the run @return the size */
     public static PeersSize of(final Effort effort) {
         return switch (effort) {
-            case SMOKE -> new PeersSize(allNames(), List.of(1), LENGTH, 0, 2, TimeUnit.MILLISECONDS.toNanos(50), true);
+            case SMOKE ->
+                new PeersSize(
+                        allNames(), PROFILES, List.of(1), RATES, LENGTH, 0, 2, TimeUnit.MILLISECONDS.toNanos(50), true);
             case QUICK ->
-                new PeersSize(allNames(), List.of(1), LENGTH, 2, ROUNDS, TimeUnit.MILLISECONDS.toNanos(100), false);
+                new PeersSize(
+                        allNames(),
+                        PROFILES,
+                        List.of(1),
+                        RATES,
+                        LENGTH,
+                        2,
+                        ROUNDS,
+                        TimeUnit.MILLISECONDS.toNanos(100),
+                        false);
             case FULL ->
-                new PeersSize(allNames(), List.of(1, 16), LENGTH, 3, ROUNDS, TimeUnit.MILLISECONDS.toNanos(500), false);
+                new PeersSize(
+                        allNames(),
+                        PROFILES,
+                        List.of(1, 16),
+                        RATES,
+                        LENGTH,
+                        3,
+                        ROUNDS,
+                        TimeUnit.MILLISECONDS.toNanos(500),
+                        false);
         };
     }
 
@@ -68,7 +98,8 @@ public record PeersSize(
      */
     public static PeersSize of(
             final List<String> names, final List<Integer> writers, final int length, final double seconds) {
-        final long blockNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1)) / ROUNDS;
-        return new PeersSize(names, writers, length, 2, ROUNDS, blockNs, false);
+        final int rounds = Math.max(ROUNDS, (int) Math.ceil(seconds / BLOCK_MAX_SECONDS));
+        final long blockNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1)) / rounds;
+        return new PeersSize(names, PROFILES, writers, RATES, length, rounds / 2, rounds, blockNs, false);
     }
 }

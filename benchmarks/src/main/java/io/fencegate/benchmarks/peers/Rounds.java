@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.benchmarks.peers.load.Block;
+import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -18,7 +18,7 @@ record Rounds(int warmups, int rounds, long blockNs, BooleanSupplier stopped) {
     /** One that takes its turns. */
     @FunctionalInterface
     interface Turn {
-        Block block(long durationNs) throws Exception;
+        Sample block(long durationNs) throws Exception;
     }
 
     Rounds {
@@ -29,11 +29,11 @@ record Rounds(int warmups, int rounds, long blockNs, BooleanSupplier stopped) {
     }
 
     /** Measures. @return for each subject, in order, a block of each round */
-    List<List<Block>> run(final List<? extends Turn> turns) throws Exception {
-        final List<List<Block>> blocks = new ArrayList<>();
+    List<List<Sample>> run(final List<? extends Turn> turns) throws Exception {
+        final List<List<Sample>> blocks = new ArrayList<>();
         turns.forEach(turn -> blocks.add(new ArrayList<>()));
         for (int round = -warmups; round < rounds; round++) {
-            final Block[] ofRound = new Block[turns.size()];
+            final Sample[] ofRound = new Sample[turns.size()];
             for (int i = 0; i < ofRound.length; i++) {
                 if (stopped.getAsBoolean()) {
                     return blocks;

@@ -5,7 +5,6 @@ import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.WriteListener;
-import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
@@ -139,22 +138,6 @@ public final class WriteStream implements WriteListener, AutoCloseable {
                     + " length=" + read.capacity() + " where answered=" + answered + " position=" + position
                     + " length=" + payload.capacity());
         }
-    }
-
-    /** Writes once and waits, outside of any measurement: it must be acknowledged. */
-    public void write() {
-        offered = writer.write(new byte[payload.capacity()]).sequence();
-        answered = offered;
-    }
-
-    /** Writes once and waits: it must be refused, for somebody opened the resource with a higher token. */
-    public void mustBeFenced() {
-        try {
-            writer.write(new byte[payload.capacity()]);
-        } catch (final StaleTokenException fenced) {
-            return;
-        }
-        throw new WrongAnswerException("a write under a stale token was accepted: resource=" + writer.resource());
     }
 
     @Override

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.app.Fencegate;
+import io.fencegate.app.process.ChildProcess;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.fake.FakePeer;
 import io.fencegate.benchmarks.peers.fake.FakeServer;
 import io.fencegate.benchmarks.peers.server.JavaServer;
 import io.fencegate.benchmarks.peers.server.Libraries;
+import io.fencegate.benchmarks.peers.server.Programs;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import io.fencegate.benchmarks.rig.Results;
@@ -42,14 +45,14 @@ class BrokenPeersTest {
                 system("dying", FakePeer.Dying.class, NO_LOCK),
                 system("lying", FakePeer.Lying.class, NO_LOCK),
                 system("last", FakePeer.Good.class, NO_LOCK));
-        assertEquals(7, rows.size(), rows::toString);
-        assertMeasured(rows.subList(0, 3));
+        assertEquals(8, rows.size(), rows::toString);
+        assertMeasured(rows.subList(0, 4));
         assertEquals(
-                "the lock; page cache, clients=1: p50 beside Fencegate lease",
+                "the lock; page cache, clients=1: p50 beside Fencegate laptop UDP",
                 rows.get(2).what());
-        assertFailed(rows.get(3), "dying, page cache", "the server is gone");
-        assertFailed(rows.get(4), "lying, page cache", "a write under a stale token was accepted");
-        assertMeasured(rows.subList(5, 7));
+        assertFailed(rows.get(4), "dying, page cache", "the server is gone");
+        assertFailed(rows.get(5), "lying, page cache", "a write under a stale token was accepted");
+        assertMeasured(rows.subList(6, 8));
         nothingIsLeft();
     }
 
@@ -65,13 +68,17 @@ class BrokenPeersTest {
     private List<Measure> rows(final PeerSystem... systems) throws Exception {
         final PeersSize size = new PeersSize(
                 Stream.of(systems).map(PeerSystem::name).toList(),
+                List.of("laptop"),
                 List.of(1),
+                List.of(0),
                 64,
                 0,
                 2,
                 TimeUnit.MILLISECONDS.toNanos(20),
                 false);
-        return new PeersRig(size, List.of(systems), OF_THIS_TEST)
+        final List<String> launcher = Programs.java(System.getProperty("java.class.path"), Fencegate.class.getName());
+        launcher.addAll(1, ChildProcess.flags());
+        return new PeersRig(size, List.of(systems), OF_THIS_TEST, launcher)
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> {}));
     }
 

@@ -7,11 +7,13 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.peers.subject.Subject.Sample;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import io.fencegate.benchmarks.rig.Results;
 import io.fencegate.benchmarks.rig.Run;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -21,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PeersRigTest {
     @Test
     void aPeerThatIsNotInstalledIsSkippedAloud(@TempDir final Path directory) throws Exception {
-        final PeersRig rig =
-                new PeersRig(null, PeerSystems.all(new Programs(List.of(directory)), peer -> null), peer -> null);
+        final PeersRig rig = new PeersRig(
+                null, PeerSystems.all(new Programs(List.of(directory)), peer -> null), peer -> null, List.of());
         final List<Measure> rows = rig.run(new Run(
                 directory, Effort.SMOKE, Idling.YIELD, Results.NONE, () -> false, what -> assertTrue(true, what)));
         assertEquals(PeerSystems.names().size(), rows.size());
@@ -34,16 +36,30 @@ class PeersRigTest {
 
     @Test
     void theTableShowsMediansAndRatiosOfRounds() {
-        final List<Block> peer = List.of(block(40_000), block(60_000), block(80_000));
-        final List<Block> ours = List.of(block(10_000), block(10_000), block(10_000));
         final PeersTable table = new PeersTable();
-        table.add(new PeerLine("P", "1.0", "write", "all", "synced | 1", peer, "Ours UDP", ours, "Ours IPC", ours, 3));
+        table.add(new PeerLine(
+                "1.0",
+                "write",
+                "all",
+                new Workload(false, DurabilityClass.SYNCED, 1, 200),
+                series("P", 40_000, 60_000, 80_000),
+                List.of(series("Ours UDP", 10_000, 10_000, 10_000)),
+                3));
         table.skip("Q", "no q found");
         final String text = table.markdown();
-        assertTrue(text.contains("| P | 1.0 | synced | 1 | 60.0 | 60.0 | "), text);
-        assertTrue(text.contains(" | 6.00 (4.00 to 8.00) | 6.00 (4.00 to 8.00) |"), text);
-        assertTrue(text.contains("| **Ours UDP** |  | synced | 1 | 10.0 | "), text);
+        assertTrue(text.contains("### P: write; synced, writers=1, 200/s"), text);
+        assertTrue(text.contains("| P 1.0 | 60.0 | 60.0 | "), text);
+        assertTrue(text.contains(" | 50 % | 25 % | 0.167 (0.125 to 0.250) |"), text);
+        assertTrue(text.contains("| Ours UDP | 10.0 | "), text);
         assertTrue(text.contains("- **Q** is not measured: no q found"), text);
+    }
+
+    private static PeerLine.Series series(final String title, final long... nanos) {
+        return new PeerLine.Series(
+                title,
+                Arrays.stream(nanos)
+                        .mapToObj(one -> new Sample(block(one), 0.5, 0.25))
+                        .toList());
     }
 
     private static Block block(final long nanos) {

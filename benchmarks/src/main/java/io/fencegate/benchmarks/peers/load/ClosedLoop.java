@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -49,10 +50,23 @@ public final class ClosedLoop implements AutoCloseable {
      * @throws Exception whatever an exchange throws: then the block is void
      */
     public Block run(final long durationNs) throws Exception {
+        return run(durationNs, 0);
+    }
+
+    /**
+     * Measures one block in which each writer sleeps between its exchanges. An exchange is timed from when it is sent.
+     *
+     * @param durationNs how long the writers begin new exchanges, at least one each
+     * @param rate exchanges a second of each writer; 0 for back to back
+     * @return what it took
+     * @throws Exception whatever an exchange throws: then the block is void
+     */
+    public Block run(final long durationNs, final int rate) throws Exception {
+        final long intervalNs = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / rate;
         final CyclicBarrier start = new CyclicBarrier(writers.size());
         final List<Future<Stretch>> running = new ArrayList<>();
         for (final Exchange writer : writers) {
-            final Callable<Stretch> work = () -> loop(writer, start, durationNs);
+            final Callable<Stretch> work = () -> loop(writer, start, durationNs, intervalNs);
             running.add(threads.submit(work));
         }
         final Histogram all = Block.emptyHistogram();
@@ -79,20 +93,24 @@ public final class ClosedLoop implements AutoCloseable {
         }
     }
 
-    private static Stretch loop(final Exchange writer, final CyclicBarrier start, final long durationNs)
+    private static Stretch loop(
+            final Exchange writer, final CyclicBarrier start, final long durationNs, final long intervalNs)
             throws Exception {
         start.await(LATE_MAX_NS, TimeUnit.NANOSECONDS);
         final long awakeNs = System.nanoTime() + durationNs / UNCOUNTED_PART;
         do {
             writer.exchange();
+            LockSupport.parkNanos(intervalNs);
         } while (System.nanoTime() - awakeNs < 0);
         final Histogram histogram = Block.emptyHistogram();
         start.await(LATE_MAX_NS, TimeUnit.NANOSECONDS);
         final long startNs = System.nanoTime();
         final long untilNs = startNs + durationNs;
         long nowNs = startNs;
+        long sentNs = startNs;
         do {
-            final long sentNs = System.nanoTime();
+            LockSupport.parkNanos(sentNs + intervalNs - nowNs);
+            sentNs = System.nanoTime();
             writer.exchange();
             nowNs = System.nanoTime();
             histogram.recordValue(nowNs - sentNs);

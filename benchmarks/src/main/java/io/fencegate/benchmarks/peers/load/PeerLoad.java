@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code version}: the server's
  *   <li>{@code prove}: shows on a fresh resource that a stale write is refused
  *   <li>{@code open WRITERS LENGTH}: connects writers, each with a resource of its own
- *   <li>{@code write MILLIS}: one block of all writers, then each reads back what it wrote last
+ *   <li>{@code write MILLIS [RATE]}: one block of all writers, then each reads back what it wrote last
  *   <li>{@code fence}: a newer holder opens each resource, the writers must be refused, and are closed
  *   <li>{@code contend}: shows that the lock excludes a second client; the first time it is connected
  *   <li>{@code lock MILLIS}: one block of acquire and release, one client
@@ -91,7 +91,9 @@ public final class PeerLoad {
                 open(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
                 yield "";
             }
-            case "write" -> write(millis(words[1])).toWords();
+            case "write" ->
+                write(millis(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 0)
+                        .toWords();
             case "fence" -> {
                 for (final Writer writer : writers) {
                     writer.fence(peer);
@@ -113,18 +115,18 @@ public final class PeerLoad {
 
     private void open(final int count, final int length) throws Exception {
         closeWriters();
-        final String run = "writer-" + runs++;
+        final String run = "writer-" + ProcessHandle.current().pid() + "-" + runs++;
         for (int i = 0; i < count; i++) {
             writers.add(new Writer(peer, i, length, run));
         }
         loop = new ClosedLoop(writers);
     }
 
-    private Block write(final long durationNs) throws Exception {
+    private Block write(final long durationNs, final int rate) throws Exception {
         if (loop == null) {
             throw new IOException("no writers are open");
         }
-        final Block block = loop.run(durationNs);
+        final Block block = loop.run(durationNs, rate);
         for (final Writer writer : writers) {
             writer.check();
         }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A running server: ended by its process id when it is closed, and by a shutdown hook when this process is stopped before.
@@ -48,6 +49,17 @@ public final class ServerProcess implements AutoCloseable {
     static ServerProcess start(
             final List<String> command, final Path directory, final int port, final String stopSignal)
             throws IOException {
+        return start(command, directory, port, stopSignal, ServerProcess::takesConnections);
+    }
+
+    /** Starts a server, and waits until it passes a test. */
+    static ServerProcess start(
+            final List<String> command,
+            final Path directory,
+            final int port,
+            final String stopSignal,
+            final Predicate<ServerProcess> isReady)
+            throws IOException {
         final Path log = directory.resolve("server.log");
         final Process process = new ProcessBuilder(Programs.apart(command))
                 .directory(directory.toFile())
@@ -56,7 +68,7 @@ public final class ServerProcess implements AutoCloseable {
                 .start();
         final ServerProcess server = new ServerProcess(process, log, port, stopSignal);
         try {
-            server.awaitPort();
+            server.await(isReady);
         } catch (final IOException | RuntimeException ex) {
             server.close();
             throw ex;
@@ -81,23 +93,38 @@ public final class ServerProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    private void awaitPort() throws IOException {
+    /** The process. @return for its CPU time */
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
+    /** Sends a signal, by its name without SIG. */
+    void signal(final String name) throws IOException, InterruptedException {
+        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
+                .start()
+                .waitFor(STOP_DEADLINE_S, TimeUnit.SECONDS);
+    }
+
+    private void await(final Predicate<ServerProcess> isReady) throws IOException {
         final long deadlineNs = System.nanoTime() + START_DEADLINE_NS;
-        while (true) {
+        while (!isReady.test(this)) {
             if (!process.isAlive()) {
                 throw new IOException(
                         "the server ended at once: exitCode=" + process.exitValue() + " said=" + lastLine());
             }
-            try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MS);
-                return;
-            } catch (final IOException notYet) {
-                if (System.nanoTime() - deadlineNs > 0) {
-                    throw new IOException(
-                            "the server takes no connections: port=" + port + " said=" + lastLine(), notYet);
-                }
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IOException("the server takes no connections: port=" + port + " said=" + lastLine());
             }
             pause();
+        }
+    }
+
+    private boolean takesConnections() {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MS);
+            return true;
+        } catch (final IOException notYet) {
+            return false;
         }
     }
 
@@ -130,9 +157,8 @@ public final class ServerProcess implements AutoCloseable {
             return;
         }
         try {
-            new ProcessBuilder("kill", "-" + stopSignal, Long.toString(process.pid()))
-                    .start()
-                    .waitFor(STOP_DEADLINE_S, TimeUnit.SECONDS);
+            signal("CONT");
+            signal(stopSignal);
             if (process.waitFor(STOP_DEADLINE_S, TimeUnit.SECONDS)) {
                 return;
             }

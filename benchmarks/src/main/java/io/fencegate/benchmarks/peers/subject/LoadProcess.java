@@ -96,11 +96,17 @@ public final class LoadProcess implements AutoCloseable {
      *
      * @param command {@code write} or {@code lock}
      * @param durationNs how long, to the millisecond
+     * @param rate writes a second of each writer; 0 for back to back
      * @return the block
      * @throws IOException if it failed
      */
-    public Block block(final String command, final long durationNs) throws IOException {
-        return Block.ofWords(call(command + " " + Math.max(1, TimeUnit.NANOSECONDS.toMillis(durationNs))));
+    public Block block(final String command, final long durationNs, final int rate) throws IOException {
+        return Block.ofWords(call(command + " " + Math.max(1, TimeUnit.NANOSECONDS.toMillis(durationNs)) + " " + rate));
+    }
+
+    /** The process. @return for its CPU time */
+    public ProcessHandle handle() {
+        return process.toHandle();
     }
 
     @Override

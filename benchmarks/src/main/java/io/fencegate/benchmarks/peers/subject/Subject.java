@@ -1,40 +1,54 @@
 package io.fencegate.benchmarks.peers.subject;
 
 import io.fencegate.benchmarks.peers.load.Block;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Something whose fenced writes, or whose lock, is measured in turns with those of others: a peer, a gateway of ours, or a
- * sequencer. One thread.
+ * A server and the process of its clients: a peer, or Fencegate with one profile and transport. One thread.
+ *
+ * @param name in reports
+ * @param server its process
+ * @param load the clients
  */
-public interface Subject extends AutoCloseable {
-    /** How reports call it. */
-    String name();
+public record Subject(String name, ProcessHandle server, LoadProcess load) {
+    /**
+     * One block, and the CPU time that was used meanwhile.
+     *
+     * @param block the latencies
+     * @param serverCores CPU time of the server and its child processes, divided by the elapsed time
+     * @param clientCores the same for the clients
+     */
+    public record Sample(Block block, double serverCores, double clientCores) {}
 
     /**
-     * Shows that it is fenced, or that its lock excludes, before any figure is taken.
+     * Measures one block.
      *
-     * @throws io.fencegate.benchmarks.rig.WrongAnswerException if a stale write is accepted, or two hold the lock
-     * @throws Exception if it does not answer
+     * @param command {@code write} or {@code lock}
+     * @param durationNs how long
+     * @param rate writes a second of each writer; 0 for back to back
+     * @return the sample
+     * @throws IOException if the load failed
      */
-    void prove() throws Exception;
+    public Sample measure(final String command, final long durationNs, final int rate) throws IOException {
+        final List<ProcessHandle> servers =
+                Stream.concat(Stream.of(server), server.descendants()).toList();
+        final List<ProcessHandle> clients = List.of(load.handle());
+        final long beganNs = System.nanoTime();
+        final long serverNs = cpuNs(servers);
+        final long clientNs = cpuNs(clients);
+        final Block block = load.block(command, durationNs, rate);
+        final double elapsedNs = System.nanoTime() - beganNs;
+        return new Sample(
+                block, Math.max(0, cpuNs(servers) - serverNs) / elapsedNs, (cpuNs(clients) - clientNs) / elapsedNs);
+    }
 
-    /**
-     * Measures one block of closed-loop writes, or of acquire and release.
-     *
-     * @throws io.fencegate.benchmarks.rig.WrongAnswerException if an answer is not the right one
-     * @throws Exception if it does not answer
-     */
-    Block block(long durationNs) throws Exception;
-
-    /**
-     * Lets a newer holder take each resource that was written: the writers that were measured must be refused now. A
-     * lock is contended for once more.
-     *
-     * @throws io.fencegate.benchmarks.rig.WrongAnswerException if one is not
-     * @throws Exception if it does not answer
-     */
-    void fence() throws Exception;
-
-    @Override
-    void close();
+    private static long cpuNs(final List<ProcessHandle> processes) {
+        return processes.stream()
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
+    }
 }

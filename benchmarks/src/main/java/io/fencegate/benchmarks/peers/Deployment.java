@@ -1,0 +1,63 @@
+package io.fencegate.benchmarks.peers;
+
+import io.aeron.CommonContext;
+import io.fencegate.app.process.ChildProcess;
+import io.fencegate.benchmarks.peers.server.FencegateServer;
+import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.peers.subject.FencegatePeer;
+import io.fencegate.benchmarks.peers.subject.LoadProcess;
+import io.fencegate.benchmarks.peers.subject.Subject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+
+/** A Fencegate server of one profile, with one client process for UDP and one for IPC. One thread. */
+final class Deployment implements AutoCloseable {
+    private final List<Subject> subjects = new ArrayList<>();
+    private final FencegateServer server;
+
+    Deployment(final List<String> launcher, final String profile, final Path parent, final boolean isSynced)
+            throws IOException {
+        final Path directory = Files.createDirectories(parent.resolve(profile)).toAbsolutePath();
+        server = new FencegateServer(launcher, profile, directory, isSynced);
+        try {
+            addClient("Fencegate " + profile + " UDP", server.udpChannel(), directory.resolve("udp"));
+            addClient("Fencegate " + profile + " IPC", CommonContext.IPC_CHANNEL, directory.resolve("ipc"));
+        } catch (final IOException | RuntimeException ex) {
+            close();
+            throw ex;
+        }
+    }
+
+    FencegateServer server() {
+        return server;
+    }
+
+    List<Subject> subjects() {
+        return subjects;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(() -> server.setRunning(true));
+        subjects.forEach(subject -> subject.load().close());
+        server.close();
+    }
+
+    private void addClient(final String name, final String channel, final Path directory) throws IOException {
+        final List<String> command = Programs.java(
+                System.getProperty("java.class.path"),
+                FencegatePeer.class.getName(),
+                server.endpointsFile().toString(),
+                channel);
+        command.addAll(
+                1,
+                ChildProcess.flags().stream()
+                        .filter(flag -> flag.startsWith("--add-opens"))
+                        .toList());
+        subjects.add(new Subject(name, server.handle(), new LoadProcess(command, Files.createDirectories(directory))));
+    }
+}

@@ -1,0 +1,83 @@
+package io.fencegate.benchmarks.peers.server;
+
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.benchmarks.rig.FreeEndpoints;
+import io.fencegate.tuning.Profile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** {@code fencegate up --nodes 1} with a shipped profile, in its own process. One thread. */
+public final class FencegateServer implements AutoCloseable {
+    private final List<String> udp = FreeEndpoints.find(2);
+    private final Path endpointsFile;
+    private final ServerProcess process;
+    private final boolean spins;
+
+    /**
+     * Starts the server, and waits until it serves.
+     *
+     * @param launcher the command that stands for {@code fencegate}
+     * @param profile its name
+     * @param directory for its data
+     * @param isSynced whether writes and grants are on disk before their responses leave
+     * @throws IOException if it does not start
+     */
+    public FencegateServer(
+            final List<String> launcher, final String profile, final Path directory, final boolean isSynced)
+            throws IOException {
+        final String durability = isSynced ? "disk" : "process";
+        final List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of("up", "--nodes=1", "--attached", "--profile=" + profile, "--dir=" + directory));
+        Map.of(
+                        Settings.JOURNAL_DURABILITY,
+                        durability,
+                        Settings.SEQUENCER_DURABILITY,
+                        durability,
+                        Settings.GATEWAY_UDP_REQUESTS,
+                        udp.get(0),
+                        Settings.GATEWAY_UDP_ANSWERS,
+                        udp.get(1))
+                .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
+        endpointsFile = StateDirectory.endpointsFile(directory);
+        spins = "spin".equals(Profile.named(profile).values().get(Settings.THREADS_IDLE.name()));
+        process = ServerProcess.start(command, directory, 0, "TERM", started -> Files.exists(endpointsFile));
+    }
+
+    /** How clients on this host reach it. @return the file that the server wrote */
+    public Path endpointsFile() {
+        return endpointsFile;
+    }
+
+    /** How other clients reach the gateway. @return its channel */
+    public String udpChannel() {
+        return "aeron:udp?endpoint=" + udp.get(0) + "|control=" + udp.get(1);
+    }
+
+    /** The process. @return for its CPU time */
+    public ProcessHandle handle() {
+        return process.handle();
+    }
+
+    /**
+     * Stops or continues a spinning server, which would otherwise take a core from the subject that is measured.
+     *
+     * @param isRunning false for less than the 10 s after which Aeron gives a client up
+     * @throws IOException if the signal cannot be sent
+     * @throws InterruptedException if the run is stopped
+     */
+    public void setRunning(final boolean isRunning) throws IOException, InterruptedException {
+        if (spins) {
+            process.signal(isRunning ? "CONT" : "STOP");
+        }
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}
