@@ -125,7 +125,10 @@
         <test.forks>2</test.forks>
         <!-- Flags of those JVMs, and of the processes that tests start with the flags of their own JVM. Each lives for seconds,
              on two cores: the optimising compiler costs it more than it gives. -->
-        <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.flags>
+        <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djava.lang.Integer.IntegerCache.high=16384</test.jvm.flags>
+        <!-- Long forms run with -Pfull: tests tagged "full", and all cases of tests that read tests.full. -->
+        <tests.full>false</tests.full>
+        <tests.excluded>full</tests.excluded>
         <!-- The launcher needs only the jars: it skips tar.gz, .deb, licences and SBOM. -->
         <distribution.skip>false</distribution.skip>
     </properties>
@@ -323,10 +326,12 @@
                     <configuration>
                         <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
+                        <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <systemPropertyVariables>
                             <root.directory>${root.directory}</root.directory>
+                            <tests.full>${tests.full}</tests.full>
                             <junit.jupiter.execution.timeout.default>120 s</junit.jupiter.execution.timeout.default>
                             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
                         </systemPropertyVariables>
@@ -410,10 +415,12 @@
                     <configuration>
                         <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
+                        <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <systemPropertyVariables>
                             <root.directory>${root.directory}</root.directory>
+                            <tests.full>${tests.full}</tests.full>
                             <junit.jupiter.execution.timeout.default>120 s</junit.jupiter.execution.timeout.default>
                             <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
                         </systemPropertyVariables>
@@ -516,6 +523,13 @@
     </build>
 
     <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <tests.full>true</tests.full>
+                <tests.excluded/>
+            </properties>
+        </profile>
         <profile>
             <!-- From JDK 24 on, sun.misc.Unsafe and native access warn unless told otherwise. -->
             <id>jdk-24-and-later</id>

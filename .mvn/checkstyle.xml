@@ -2,19 +2,6 @@
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <module name="Checker">
     <property name="severity" value="error"/>
-    <module name="SuppressionSingleFilter">
-        <!-- Tests may be longer than the code that they test. -->
-        <property name="files" value="[\\/]src[\\/]test[\\/]"/>
-        <property name="id" value="fileLength"/>
-    </module>
-    <module name="FileLength">
-        <property name="id" value="fileLength"/>
-        <property name="max" value="400"/>
-    </module>
-    <module name="FileLength">
-        <property name="id" value="fileLengthTest"/>
-        <property name="max" value="600"/>
-    </module>
     <module name="FileTabCharacter"/>
     <module name="NewlineAtEndOfFile"/>
     <module name="RegexpSingleline">

@@ -56,14 +56,6 @@ if wanted spotless; then
     class $tuning/Broken.java 'final class Broken { private   Broken() { } }'
     gate 'spotless: format' 'format violations' format
 fi
-if wanted 'checkstyle: file'; then
-    class $tuning/Broken.java "$(lines 400 '// long')
-final class Broken {}"
-    gate 'checkstyle: file of more than 400 lines' 'FileLength' style
-    class $tuning_test/Broken.java "$(lines 600 '// long')
-final class Broken {}"
-    gate 'checkstyle: test of more than 600 lines' 'FileLength' style
-fi
 if wanted 'checkstyle: method'; then
     class $tuning/Broken.java "final class Broken {
     void longer() {

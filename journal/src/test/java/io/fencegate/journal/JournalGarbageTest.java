@@ -18,14 +18,16 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Neither appending nor reading makes garbage. */
 @Timeout(600)
+@Tag("jdk")
 class JournalGarbageTest {
-    private static final int OPERATIONS = 1_000_000;
+    private static final int OPERATIONS = Boolean.getBoolean("tests.full") ? 1_000_000 : 200_000;
     private static final int ROUNDS_MAX = 4;
     private static final int FENCES = 20_000;
     private static final int LOCATORS = 1 << 16;
@@ -44,7 +46,7 @@ class JournalGarbageTest {
     private long sequence;
 
     @Test
-    void aMillionAppendsAndAMillionReadsMakeNoGarbage() throws InterruptedException {
+    void appendsAndReadsMakeNoGarbage() throws InterruptedException {
         final JournalConfig config = new JournalConfig(directory, 32 << 20, 0, 1 << 20);
         try (Journal journal = Journal.open(config, new JournalRig());
                 StoredRecords stored = journal.openStored();

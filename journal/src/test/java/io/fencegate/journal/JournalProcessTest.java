@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +138,7 @@ class JournalProcessTest {
 
     /** As in a container, whose only process is always the first. */
     @Test
+    @Tag("full")
     void aKilledWriterIsNotTakenForTheNextOneWithItsNumber() throws Exception {
         final List<String> alone = List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");
         final Process probe = new ProcessBuilder("sh", "-c", String.join(" ", alone) + " true").start();

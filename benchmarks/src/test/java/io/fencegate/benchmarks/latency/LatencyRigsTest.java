@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class LatencyRigsTest {
     }
 
     @Test
+    @Tag("full")
     void theFirstWritesOfAGatewayProcess() throws Exception {
         final List<Measure> rows = run(new FirstWritesRig(), () -> false);
         assertEquals(6, rows.size());

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class BrokenPeersTest {
     Path directory;
 
     @Test
+    @Tag("full")
     void theOthersAreMeasured() throws Exception {
         final List<Measure> rows = rows(
                 system("good", FakePeer.Good.class, LOCK),

@@ -1,16 +1,18 @@
 package io.fencegate.app;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import java.util.regex.Matcher;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** {@code plan}, {@code jitter} and the settings of the pinned profile, on this host. */
 class CoreCommandsTest {
     @TempDir
@@ -40,7 +42,9 @@ class CoreCommandsTest {
             sequencer --nodes 1 --set sequencer.idle=spin                             | needs a core of its own
             """)
     void badInputNamesItsCause(final String command, final String cause) {
-        final InProcess refused = InProcess.run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--dir", directory.toString())).toArray(String[]::new));
+        final InProcess refused =
+                InProcess.run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--dir", directory.toString()))
+                        .toArray(String[]::new));
 
         assertEquals(2, refused.exitCode(), refused.err());
         assertTrue(refused.err().contains(cause), refused.err());

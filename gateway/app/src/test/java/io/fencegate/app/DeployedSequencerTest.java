@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * how long the next grant took each time.
  */
 @Timeout(300)
+@Tag("full")
 class DeployedSequencerTest {
     private static final boolean FULL = Boolean.getBoolean("deployed.full");
     private static final Duration LONG = Duration.ofMinutes(10);

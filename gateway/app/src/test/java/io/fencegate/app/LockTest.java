@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that run under a lease: they get it, they lose it, and they are ended for it. */
 @Timeout(300)
+@Tag("jdk")
 class LockTest {
     /** Says on standard output that it runs, and goes on until it is told to end. */
     private static final String PATIENT = "echo up; while :; do sleep 0.1; done";

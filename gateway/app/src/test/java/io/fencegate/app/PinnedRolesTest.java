@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import net.openhft.affinity.Affinity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kernel says on which cores the threads of a running system may be: on those that the configuration names. */
 @Timeout(120)
+@Tag("jdk")
 class PinnedRolesTest {
     private static final String ALLOWED = "Cpus_allowed_list:";
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("full")
     void aSequencerThatLostItsFolderIsHealedByWhoeverLocksOrWrites() throws Exception {
         final long earlier;
         try (Spawned up = up()) {
@@ -124,6 +126,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("full")
     void theKeyIsReplacedAndANodeThatLacksTheOldOneDoesNotReadItsLog() throws Exception {
         final Path file = system().resolve("seal.key");
         final String first;

@@ -22,6 +22,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class RolesTest {
     }
 
     @Test
+    @Tag("full")
     void aGatewayBeginsNoJournalByItselfAndStartsAgainAtOnceAfterAStopInGoodOrder() throws Exception {
         try (Spawned driver = role("driver")) {
             assertReady(driver);
@@ -78,6 +80,7 @@ class RolesTest {
     }
 
     @Test
+    @Tag("full")
     void aGatewayWithTooLittleRoomForItsFencesSaysHowMuchItNeeds() throws Exception {
         try (Spawned driver = role("driver")) {
             final String aeronDirectory = assertReady(driver).replaceAll(".*client.aeron.directory=", "");
@@ -103,6 +106,7 @@ class RolesTest {
     }
 
     @Test
+    @Tag("full")
     void aGatewayWaitsForADriverThatAKilledProcessHoldsUp() throws Exception {
         try (Spawned driver = role("driver", "--set", "aeron.client.liveness.timeout=5s")) {
             final String aeronDirectory = assertReady(driver).replaceAll(".*client.aeron.directory=", "");
@@ -134,6 +138,7 @@ class RolesTest {
     }
 
     @Test
+    @Tag("full")
     void aGatewayThatStoodStillForTooLongSaysSo() throws Exception {
         try (Spawned driver = role("driver", "--set", "aeron.client.liveness.timeout=5s");
                 Spawned gateway = role("gateway", "--floor", "0")) {

@@ -26,6 +26,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class CarelessHostTest {
     }
 
     @Test
+    @Tag("full")
     void whatAListenerThrowsWithinAWriteEndsThatWriteAlone() {
         try (ScriptedSequencer sequencer = new ScriptedSequencer(directory)) {
             sequencer.law = templateId -> List.of();

@@ -29,6 +29,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -206,6 +207,7 @@ class FencedWriterTest {
     }
 
     @Test
+    @Tag("full")
     void aWriteWithoutAnyAnswerEndsInItsTimeAndIsSettledByReopening() {
         use(TestDriver.config(aeron(), 400, 6_000));
         final FencedWriter writer = client.open(grant(client, FIRST));
@@ -356,6 +358,7 @@ class FencedWriterTest {
     }
 
     @Test
+    @Tag("full")
     void aGatewayThatRefusesTheHelloIsTold() {
         gateway.helloRefusal.set(Verdict.MALFORMED);
         assertEquals(

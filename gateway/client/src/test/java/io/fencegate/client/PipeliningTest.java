@@ -29,14 +29,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Offers and polls: many writes under way, what becomes of each, and no garbage. */
+@Tag("jdk")
 class PipeliningTest {
     private static final long FIRST = Token.of(1, 5);
     private static final long SECOND = Token.of(1, 6);
@@ -123,7 +126,7 @@ class PipeliningTest {
     @Test
     void writeAllNamesEveryWriteThatHadNoResponse() {
         try (FencegateClient impatient =
-                FencegateClient.connect(TestDriver.config(directory.resolve("aeron"), 10_000, 1_500))) {
+                FencegateClient.connect(TestDriver.config(directory.resolve("aeron"), 2_000, 2_000))) {
             final FencedWriter writer = impatient.open(grant(impatient, FIRST));
             gateway.writeAnswersToSwallow.set(Integer.MAX_VALUE);
 

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five nodes grant without two of them, say nothing without three, and go on where they were when these are back. */
+@Tag("full")
 class FiveNodesTest {
     private static final long DAN = 0xD000_0000_0000_0004L;
     private static final long TTL_MS = 60_000;

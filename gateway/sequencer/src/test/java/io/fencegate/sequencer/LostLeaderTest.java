@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class LostLeaderTest {
     private long request = 2000;
 
     @Test
+    @Tag("full")
     void leadersAreCutOffAndDieWithoutAWordAndAFollowerGoesDeaf() {
         try (TestNetwork network = TestNetwork.open();
                 TestCluster three = new TestCluster(3, directory, network);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class StrangersTest {
     Path directory;
 
     @Test
+    @Tag("full")
     void whoSaysThatItListensSomewhereCostsANodeLittleAndNotForLong() {
         try (TestCluster cluster = new TestCluster(1, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());

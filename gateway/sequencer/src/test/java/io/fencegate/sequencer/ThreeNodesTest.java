@@ -7,6 +7,7 @@ import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("full")
     void everythingSurvivesARestartOfTheWholeClusterFromItsLog() {
         try (TestCluster cluster = new TestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
@@ -79,6 +81,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("full")
     void aWatchGoesOnAcrossTheEndOfItsLeaderAndARestartFromASnapshot() {
         try (TestCluster cluster = new TestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class UpkeepClusterTest {
     private long request = 1000;
 
     @Test
+    @Tag("full")
     void aSnapshotIsTakenByItselfAndARestartUsesIt() {
         try (TestCluster cluster = new TestCluster(3, directory, upkeep(128 << 10));
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
@@ -108,6 +110,7 @@ class UpkeepClusterTest {
     }
 
     @Test
+    @Tag("full")
     void aNodeWithoutALogElectsNobody() {
         try (TestCluster cluster = new TestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
@@ -137,6 +140,7 @@ class UpkeepClusterTest {
     }
 
     @Test
+    @Tag("full")
     void everyNodeIsRestartedInTurnAndNoLeaseIsLost() {
         try (TestCluster cluster = new TestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {

@@ -1,16 +1,18 @@
 package io.fencegate.app.calls;
 
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import java.io.ByteArrayInputStream;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Collections;
-import java.util.List;
-import java.util.ArrayList;
-import java.io.InputStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Lines are the same however the input arrives. */
 class LineBatchesTest {
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("full")
     void itStartsFromAnywhereAndLeavesWhatItPrintsAlone() throws Exception {
         final Path link = Files.createSymbolicLink(directory.resolve("some where/fg"), home.resolve("bin/fencegate"));
 

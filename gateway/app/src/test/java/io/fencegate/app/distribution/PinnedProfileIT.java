@@ -1,21 +1,23 @@
 package io.fencegate.app.distribution;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Timeout;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
-import io.fencegate.tuning.cpu.CpuList;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import java.util.regex.Matcher;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fencegate.tuning.cpu.CpuList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The pinned profile from an unpacked tar.gz, used by other processes. */
 @Tag("jdk")
 @Timeout(600)
@@ -29,9 +31,16 @@ class PinnedProfileIT {
     @Test
     void aFileIsWrittenFencedReadBackAndVerified() throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two cores");
-        Files.write(directory.resolve("input"), IntStream.range(0, LINES).mapToObj(i -> "order " + i).toList());
-        try (Shell shell = Shell.open(directory, directory.resolve("tools"), Map.of("FENCEGATE_CACHE", "", "XDG_STATE_HOME", directory.toString()))) {
-            shell.run("tar xzf '" + Packages.tarball() + "'; PATH=$PATH:$PWD/" + Packages.name() + "/bin", TIMEOUT_SECONDS);
+        Files.write(
+                directory.resolve("input"),
+                IntStream.range(0, LINES).mapToObj(i -> "order " + i).toList());
+        try (Shell shell = Shell.open(
+                directory,
+                directory.resolve("tools"),
+                Map.of("FENCEGATE_CACHE", "", "XDG_STATE_HOME", directory.toString()))) {
+            shell.run(
+                    "tar xzf '" + Packages.tarball() + "'; PATH=$PATH:$PWD/" + Packages.name() + "/bin",
+                    TIMEOUT_SECONDS);
             final List<String> printed = shell.run("""
                     fencegate up --profile pinned --nodes 1 >ready 2>log &
                     until grep -qs READY ready; do kill -0 $!; sleep 0.1; done
@@ -53,10 +62,13 @@ class PinnedProfileIT {
     }
 
     private void assertOnlyTheEventLoopHasItsCore() throws IOException {
-        final Matcher printed = Pattern.compile("affinities verified: eventLoopCore=(\\d+)").matcher(text("log"));
+        final Matcher printed =
+                Pattern.compile("affinities verified: eventLoopCore=(\\d+)").matcher(text("log"));
         assertTrue(printed.find(), text("log"));
         final int core = Integer.parseInt(printed.group(1));
-        final List<String> onThatCore = Pattern.compile("Name:\t(.*)\nCpus_allowed_list:\t(.*)").matcher(text("threads")).results()
+        final List<String> onThatCore = Pattern.compile("Name:\t(.*)\nCpus_allowed_list:\t(.*)")
+                .matcher(text("threads"))
+                .results()
                 .filter(thread -> CpuList.parse(thread.group(2)).contains(core))
                 .map(thread -> thread.group(1) + " " + thread.group(2))
                 .toList();

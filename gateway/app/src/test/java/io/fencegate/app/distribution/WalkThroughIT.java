@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class WalkThroughIT {
 
     @Test
     @Timeout(800)
+    @Tag("full")
     void everyStepPrintsWhatThePageSays() throws Exception {
         final Path desk = Files.createDirectories(directory.resolve("desk"));
         Files.copy(Packages.tarball(), desk.resolve(Packages.tarball().getFileName()));

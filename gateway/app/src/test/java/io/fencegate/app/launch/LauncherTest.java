@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The launcher script in a small checkout of its own, with a {@code java} that prints its arguments and a {@code mvn}
  * that notes that it was called.
  */
+@Tag("jdk")
 class LauncherTest {
     private static final Path SCRIPT = Path.of(System.getProperty("root.directory"), "fencegate");
 

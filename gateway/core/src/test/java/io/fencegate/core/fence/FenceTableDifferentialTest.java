@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The table off the heap and its twin are told the same, in random order, and must answer and know the same. */
 final class FenceTableDifferentialTest {
-    private static final int STEPS = 150_000;
+    private static final int STEPS = Boolean.getBoolean("tests.full") ? 150_000 : 50_000;
     private static final int CAPACITY = 9;
     private static final int NAME_BYTES_MAX = 60;
     private static final int PAYLOAD_LENGTH_MAX = 4;

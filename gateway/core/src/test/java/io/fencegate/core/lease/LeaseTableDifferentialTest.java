@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The table and its twin are told the same, in random order, and must say the same; between steps the table goes through
@@ -60,8 +60,12 @@ final class LeaseTableDifferentialTest {
     private long term;
     private long tokenLast;
 
+    static List<Long> seeds() {
+        return Boolean.getBoolean("tests.full") ? List.of(1L, 20261123L) : List.of(1L);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 20261123})
+    @MethodSource("seeds")
     void theTableAndItsTwinAgreeAtEveryStepAndAcrossSnapshots(final long seed) {
         random = new Random(seed);
         for (int life = 0; life < LIVES; life++) {

@@ -17,6 +17,7 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.collections.MutableInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class CrowdTest {
     }
 
     @Test
+    @Tag("full")
     void aThousandSessionsOverIpcAndTwoHundredOverUdpAreServedAtOnce() {
         try (Crowd crowd = new Crowd(fixture, OVER_IPC, OVER_UDP)) {
             writeUntil(() -> crowd.welcomed() == OVER_IPC + OVER_UDP);
@@ -64,6 +66,7 @@ class CrowdTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void whoComesAndGoesInALoopLeavesNothingBehind(final boolean isUdp) {
         final long takenAlone = taken();
         final MutableInteger rounds = new MutableInteger();

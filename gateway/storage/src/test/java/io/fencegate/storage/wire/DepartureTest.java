@@ -24,6 +24,7 @@ import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class DepartureTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("full")
     void whoSaysGoodbyeAndReadsNothingLeavesNoLog(final boolean isUdp) {
         fixture.isUdp = isUdp;
         fixture.launch();
@@ -116,6 +118,7 @@ class DepartureTest {
 
     /** It needs longer for all of them than a client may take nothing. */
     @Test
+    @Tag("full")
     void whoReadsSlowlyHearsTheLastWord() {
         final long answerTimeoutNs = 4_000_000_000L;
         final int reads = 5;

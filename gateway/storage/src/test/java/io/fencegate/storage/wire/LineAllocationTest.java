@@ -24,10 +24,12 @@ import java.util.Set;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After warm-up the line makes no garbage: counted on its own thread, with everything real. */
+@Tag("jdk")
 class LineAllocationTest {
     private static final int PENDING_MAX = 200;
     private static final int WRITES = 1_000_000;

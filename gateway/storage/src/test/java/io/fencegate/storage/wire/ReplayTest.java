@@ -7,6 +7,7 @@ import static io.fencegate.storage.wire.WireFixture.T2;
 import static io.fencegate.storage.wire.WireFixture.T3;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -28,6 +29,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -236,6 +238,7 @@ class ReplayTest {
     }
 
     @Test
+    @Tag("full")
     void aReaderThatTakesLittleAtATimeIsNotSentAway() {
         fixture.limits = IMPATIENT;
         fixture.launch();

@@ -33,6 +33,7 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,7 @@ class StrangersTest {
 
     @ParameterizedTest
     @CsvSource({"false, 100", "true, 20"})
+    @Tag("full")
     void randomBytesInsteadOfAReplayEndIt(final boolean isUdp, final int count) {
         fixture.isUdp = isUdp;
         fixture.launch();
@@ -173,6 +175,7 @@ class StrangersTest {
 
     @ParameterizedTest
     @CsvSource({"false, 100", "true, 20"})
+    @Tag("full")
     void randomBytesInsteadOfALoginLetNobodyIn(final boolean isUdp, final int count) {
         fixture.isUdp = isUdp;
         fixture.credentials = WireLogin.BOOK;
@@ -325,6 +328,7 @@ class StrangersTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void aClientThatNeverListensHoldsUpNobodyAndIsSentAway(final boolean isUdp) {
         fixture.isUdp = isUdp;
         fixture.limits = IMPATIENT;

@@ -11,6 +11,7 @@ import io.fencegate.storage.WarmUp;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class WarmUpTest {
     }
 
     @Test
+    @Tag("full")
     void aDriverThatDiesMeanwhileEndsIt() throws Exception {
         try (DriverProcess driver = DriverProcess.launch(directory)) {
             final Thread killer = new Thread(() -> {

@@ -65,8 +65,13 @@ final class FloodedGateway implements AutoCloseable {
      * as the neighbour does.
      */
     void warmUp() {
+        warmUp(List.of(Flood.values()));
+    }
+
+    /** Warms up for some floods only. */
+    void warmUp(final List<Flood> floods) {
         neighbour.write(WARMUP_NS);
-        for (final Flood flood : Flood.values()) {
+        for (final Flood flood : floods) {
             endure(flood, 1, WARMUP_BLOCK_NS);
         }
     }

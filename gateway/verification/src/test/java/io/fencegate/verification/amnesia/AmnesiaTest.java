@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.agrona.concurrent.AgentInvoker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class AmnesiaTest {
     }
 
     @Test
+    @Tag("full")
     void itWouldNotHealIfATokenWereABareCounter() {
         final List<String> complaints = BareCounter.on(WipedSequencer.class, directory.toString());
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class LostGrantTest {
     }
 
     @Test
+    @Tag("full")
     void oneWouldBeIfATokenWereABareCounter() {
         final List<String> complaints = BareCounter.on(LostGrant.class, directory.toString());
 

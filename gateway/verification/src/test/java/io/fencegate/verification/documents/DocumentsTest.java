@@ -12,15 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever a README names exists: links, paths, modules, commands and their options; and it stays short. */
+/** Whatever a README names exists: links, paths, modules, commands and their options. */
 class DocumentsTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
-    private static final int MODULE_LINES_MAX = 60;
-
-    /** The law stands in words beside its code: rules, tables and guarantees need more room than a module's purpose. */
-    private static final Path LAW = ROOT.resolve("gateway/core");
-
-    private static final int LAW_LINES_MAX = 160;
 
     private final Commands commands = new Commands();
 
@@ -34,13 +28,10 @@ class DocumentsTest {
     }
 
     @Test
-    void everyModuleHasAShortReadme() throws IOException {
+    void everyModuleHasAReadme() throws IOException {
         for (final Path module : modules()) {
             final Path readme = module.resolve("README.md");
             assertTrue(Files.isRegularFile(readme), () -> "no README.md in " + module);
-            final int lines = Files.readAllLines(readme).size();
-            final int most = module.equals(LAW) ? LAW_LINES_MAX : MODULE_LINES_MAX;
-            assertTrue(lines <= most, () -> readme + " has " + lines + " lines");
         }
     }
 

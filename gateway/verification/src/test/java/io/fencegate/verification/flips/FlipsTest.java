@@ -3,6 +3,7 @@ package io.fencegate.verification.flips;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.verification.TestForm;
 import io.fencegate.verification.control.Patch;
 import io.fencegate.verification.control.PatchedClasses;
 import java.util.EnumSet;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /** The short form of {@code chaos flips}. */
 class FlipsTest {
     private static final long SEED = 4711;
-    private static final int PLACES = 250;
+    private static final int PLACES = TestForm.IS_FULL ? 250 : 80;
     private static final String CHAIN = "io.fencegate.journal.recovery.RecordChain";
 
     @Test

@@ -8,7 +8,9 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.Stage;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.verification.TestForm;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
  * other tests, and alone: what they begin or end between two blocks would be taken for the flood's doing.
  */
 class FloodsIT {
+    private static final List<Flood> FLOODS = TestForm.IS_FULL ? List.of(Flood.values()) : List.of(Flood.GARBAGE);
+
     private static final long BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     /** Opens of what a flood needs, and in each of a few seconds as many refusals as are journaled of all resources. */
@@ -43,8 +47,8 @@ class FloodsIT {
         try (Stage stage = Stage.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(stage)) {
             refusal = lendCores(gateway);
-            gateway.warmUp();
-            for (final Flood flood : Flood.values()) {
+            gateway.warmUp(FLOODS);
+            for (final Flood flood : FLOODS) {
                 rows.put(flood, gateway.endure(flood, 1, BLOCK_NS));
             }
         }
@@ -55,10 +59,12 @@ class FloodsIT {
             assertTrue(row.journaled() < JOURNALED_MAX + (flood == Flood.NAMES ? NAMES_MAX : 0), row::line);
         });
         assertRefused(Verdict.MALFORMED, rows.get(Flood.GARBAGE));
-        assertRefused(Verdict.BAD_SEAL, rows.get(Flood.FORGERIES));
-        assertRefused(Verdict.STALE_TOKEN, rows.get(Flood.HANDLES));
-        assertRefused(Verdict.STALE_TOKEN, rows.get(Flood.STALE));
-        assertRefused(Verdict.SEQUENCE_GAP, rows.get(Flood.GAPS));
+        if (TestForm.IS_FULL) {
+            assertRefused(Verdict.BAD_SEAL, rows.get(Flood.FORGERIES));
+            assertRefused(Verdict.STALE_TOKEN, rows.get(Flood.HANDLES));
+            assertRefused(Verdict.STALE_TOKEN, rows.get(Flood.STALE));
+            assertRefused(Verdict.SEQUENCE_GAP, rows.get(Flood.GAPS));
+        }
 
         assumeTrue(refusal.isEmpty(), () -> "SKIPPED, what the neighbour feels: " + refusal.get());
         rows.values().forEach(FloodsIT::assertUnharmed);

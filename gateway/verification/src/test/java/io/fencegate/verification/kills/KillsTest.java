@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.process.Stage;
+import io.fencegate.verification.TestForm;
 import io.fencegate.verification.promise.Kept;
 import io.fencegate.verification.promise.Rounds;
 import io.fencegate.verification.site.Site;
@@ -16,11 +17,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The short form of {@code chaos kills}. */
 class KillsTest {
@@ -30,8 +32,12 @@ class KillsTest {
     @TempDir
     Path temporary;
 
+    static List<String> durabilities() {
+        return TestForm.sample(List.of("process", "disk"), 0, 2);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"process", "disk"})
+    @MethodSource("durabilities")
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void whatWasAcknowledgedIsThereOnce(final String durability) {
         try (Stage stage = Stage.open(null, "fencegate-kills-");
@@ -45,6 +51,7 @@ class KillsTest {
 
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
+    @Tag("full")
     void aJournalThatLostItsEndIsFoundOut() {
         final Path journal = temporary.resolve("journal");
         try (Stage stage = Stage.open(null, "fencegate-kills-");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.verification.TestForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The model in {@code gateway/verification/model} holds what it says in every state of these bounds, and holds it no more as
@@ -69,13 +71,21 @@ class ModelTest {
         }
     }
 
+    static List<Bounded> configurations() {
+        return TestForm.sample(List.of(Bounded.values()), 0, 5);
+    }
+
+    static List<BrokenRule> brokenRules() {
+        return TestForm.sample(List.of(BrokenRule.values()), 0, 8);
+    }
+
     @BeforeAll
     static void start() {
         runs = Executors.newFixedThreadPool(2);
-        for (final Bounded bounded : Bounded.values()) {
+        for (final Bounded bounded : configurations()) {
             HOLDING.put(bounded, runs.submit((Callable<TlcResult>) bounded::check));
         }
-        for (final BrokenRule broken : BrokenRule.values()) {
+        for (final BrokenRule broken : brokenRules()) {
             BREAKING.put(
                     broken,
                     runs.submit(
@@ -91,7 +101,7 @@ class ModelTest {
 
     @ParameterizedTest
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    @EnumSource(Bounded.class)
+    @MethodSource("configurations")
     void whatIsSaidHoldsInEveryState(final Bounded bounded) throws ExecutionException, InterruptedException {
         final TlcResult result = HOLDING.get(bounded).get();
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
@@ -100,7 +110,7 @@ class ModelTest {
 
     @ParameterizedTest
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    @EnumSource(BrokenRule.class)
+    @MethodSource("brokenRules")
     void withoutOneRuleItBreaks(final BrokenRule broken) throws ExecutionException, InterruptedException {
         final TlcResult result = BREAKING.get(broken).get();
         assertEquals(broken.broken().name(), result.violated(), result.output());

@@ -3,6 +3,7 @@ package io.fencegate.verification.model;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.verification.TestForm;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the shipped state machines do in the simulator is a behaviour of the model: code and model cannot drift apart. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SimulatedTraceTest {
-    private static final long SEEDS = 6;
+    private static final long SEEDS = TestForm.IS_FULL ? 6 : 2;
 
     @TempDir
     private Path directory;

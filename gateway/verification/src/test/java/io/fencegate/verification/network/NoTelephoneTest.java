@@ -22,6 +22,7 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * class that could call anybody (the JDK itself may load one, to compare types). The flag that switches the call off is
  * left out here: without the jar it is not needed.
  */
+@Tag("jdk")
 class NoTelephoneTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     private static final Pattern TELEPHONE = Pattern.compile("chronicle-analytics|chronicle\\.analytics");
@@ -96,6 +98,7 @@ class NoTelephoneTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http", "socket", "name"})
+    @Tag("full")
     void aCallWouldBeNoticed(final String call) throws Exception {
         final Set<String> initialized = classesInitializedBy(call);
         initialized.retainAll(NETWORK);

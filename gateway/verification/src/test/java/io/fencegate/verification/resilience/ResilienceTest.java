@@ -3,11 +3,13 @@ package io.fencegate.verification.resilience;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.process.Stage;
+import io.fencegate.verification.TestForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -23,12 +25,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ResilienceTest {
+    /** One fault each of a client, the gateway and the sequencer. */
+    private static final Set<Integer> SHORT_FORM = Set.of(1, 5, 7);
+
     private final List<String> table = new ArrayList<>(ResilienceTable.head());
     private Stage stage;
     private Laboratory laboratory;
 
     static Stream<Fault> faults() {
-        return Fault.all().stream();
+        return Fault.all().stream().filter(fault -> TestForm.IS_FULL || SHORT_FORM.contains(fault.number()));
     }
 
     @BeforeAll

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.verification.TestForm;
 import io.fencegate.verification.checker.fact.Property;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.simulator.plan.Plan;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The shipped state machines live through the worlds of many seeds, and every property holds in each. */
 class SimulatorTest {
-    private static final long SEEDS = 2000;
+    private static final long SEEDS = TestForm.IS_FULL ? 2000 : 400;
     private static final long TIME_MAX_MS = 240_000;
 
     /** Faults that hit so many of these worlds that none of them may be missing. */
@@ -28,7 +29,7 @@ class SimulatorTest {
 
     @Test
     @Timeout(300)
-    void everyPropertyHoldsInTheWorldsOfTwoThousandSeeds() throws InterruptedException {
+    void everyPropertyHoldsInTheWorldsOfManySeeds() throws InterruptedException {
         final SeedRun run = new SeedRun(1, SEEDS);
         run.start(Runtime.getRuntime().availableProcessors());
 

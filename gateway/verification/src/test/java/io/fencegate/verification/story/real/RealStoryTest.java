@@ -1,5 +1,6 @@
 package io.fencegate.verification.story.real;
 
+import io.fencegate.verification.TestForm;
 import io.fencegate.verification.story.Checked;
 import io.fencegate.verification.story.StageKind;
 import io.fencegate.verification.story.Stories;
@@ -33,14 +34,14 @@ final class RealStoryTest {
 
     @TestFactory
     Stream<DynamicTest> theSystemKeepsTheStory() {
-        return Stories.on(StageKind.REAL).stream()
+        return TestForm.sample(Stories.on(StageKind.REAL), 0, 6).stream()
                 .map(story -> DynamicTest.dynamicTest(story.name(), () -> play(story, GatewayWay.ipc())));
     }
 
     /** What a gateway's verdicts depend on is no way that requests take. */
     @TestFactory
     Stream<DynamicTest> andKeepsItAlikeOverUdp() {
-        return Stories.on(StageKind.REAL).stream()
+        return TestForm.sample(Stories.on(StageKind.REAL), 3, 6).stream()
                 .map(story -> DynamicTest.dynamicTest(story.name(), () -> play(story, GatewayWay.udp())));
     }
 
