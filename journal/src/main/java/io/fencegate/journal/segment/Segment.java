@@ -33,6 +33,7 @@ public final class Segment {
 
     private static final int WRITE_BACK_LENGTH = 1 << 20;
     private static final int MS_SYNC = 4;
+    private static final int RANDOM = 1;
     private static final int DONT_NEED = 4;
     private static final int POPULATE_READ = 22;
     private static final int POPULATE_WRITE = 23;
@@ -146,6 +147,10 @@ public final class Segment {
         final int wanted = (int) Math.min(length, (long) end.getAcquire() + aheadLength);
         if (touched >= wanted || isLeft()) {
             return 0;
+        }
+        if (isSynced && touched == 0) {
+            // Read-ahead would cache the file in folios of up to 2 MiB, and each sync writes a dirty folio whole.
+            PosixAPI.posix().madvise(mapped.addressOffset(), length, RANDOM);
         }
         final int step = Math.min(Background.STEP_LENGTH, length - touched);
         // Where the kernel cannot do this, the line faults page by page, which costs time and nothing else.
