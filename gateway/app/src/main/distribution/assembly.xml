@@ -44,6 +44,12 @@
         </file>
     </files>
     <fileSets>
+        <fileSet>
+            <directory>${root.directory}/docs</directory>
+            <outputDirectory>docs</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
         <!-- Made online only: a build without the network is without it. -->
         <fileSet>
             <directory>${project.build.directory}/distribution</directory>

@@ -100,6 +100,6 @@ public record PeersSize(
             final List<String> names, final List<Integer> writers, final int length, final double seconds) {
         final int rounds = Math.max(ROUNDS, (int) Math.ceil(seconds / BLOCK_MAX_SECONDS));
         final long blockNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1)) / rounds;
-        return new PeersSize(names, PROFILES, writers, RATES, length, rounds / 2, rounds, blockNs, false);
+        return new PeersSize(names, PROFILES, writers, RATES, length, ROUNDS, rounds, blockNs, false);
     }
 }
