@@ -35,7 +35,7 @@ public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> othe
                 : Topology.find(files, chosen.get())
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "the event loop's core is offline or outside this process's cpuset: core="
-                                        + chosen.get() + " usable=" + CpuList.format(topology.ids())));
+                                        + chosen.get() + " usableCores=[" + CpuList.format(topology.ids()) + "]"));
         final Predicate<Cpu> isOther = cpu -> cpu.id() != eventLoop.id();
         final Predicate<Cpu> isApart = cpu -> !eventLoop.siblings().contains(cpu.id());
         final Predicate<Cpu> isScheduled = cpu -> !cpu.isIsolated();
@@ -99,7 +99,7 @@ public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> othe
 
     private static IllegalArgumentException tooFew(final Topology topology) {
         return new IllegalArgumentException(
-                "a pinned event loop needs Linux and 2 usable cores, one for itself and one for all other threads: usable="
-                        + CpuList.format(topology.ids()));
+                "a pinned event loop needs Linux and 2 usable cores, one for itself and one for all other threads: usableCores=["
+                        + CpuList.format(topology.ids()) + "]");
     }
 }

@@ -326,7 +326,7 @@ public abstract class CallCommand implements Callable<Integer> {
                     ExitCode.NOT_REACHABLE,
                     "no system runs in dir=" + options.directory(terminal)
                             + "; start one with: fencegate up, or name a running one with --dir, --config or "
-                            + (side != Side.GATEWAY ? "--sequencer" : "--gateway"));
+                            + (side != Side.GATEWAY ? "--sequencer" : "--gateway (aeron:ipc also needs --aeron-dir)"));
         }
     }
 }

@@ -50,8 +50,10 @@ final class Refusals {
         if (failure instanceof WriteUnansweredException unanswered) {
             return new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "a write was sent and never answered, so it was accepted or not: " + facts(unanswered)
-                            + "; fencegate read tells the last accepted record",
+                    (unanswered.sequenceLast() > unanswered.sequence()
+                                    ? "writes were sent and never answered, so some or all may have been accepted: "
+                                    : "a write was sent and never answered, so it was accepted or not: ")
+                            + facts(unanswered) + "; fencegate read tells the last accepted record",
                     new JsonObject()
                             .put("inDoubt", true)
                             .put("sequence", unanswered.sequence())

@@ -23,9 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "write",
         description = "Open a resource with a ticket and write to it: one record per line of standard input, or one"
-                + " per --file. A repeated call with the same ticket goes on behind its last accepted record. If the"
-                + " sequencer was built anew and has forgotten its tokens, a lease that is still the ticket's is healed,"
-                + " and a new ticket is told.",
+                + " per --file, of at most 64 KiB. Lines are pipelined, and receipts are printed in order; writing"
+                + " continues if nobody reads them. A repeated call with the same ticket continues after its last"
+                + " accepted record. If the sequencer was rebuilt and the lease is still the ticket's, the lease is"
+                + " acquired again and the new ticket is printed.",
         footer = {
             "",
             "Example:",

@@ -59,15 +59,15 @@ public final class Pinning {
     /** The layout for this host, around the core that {@code threads.cores} names first, if it names any. */
     static CorePlan plan(final Configuration configuration) {
         final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
-        if (cores.size() > 1 && configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
+        if (cores.size() > 1 && configuration.get(Settings.THREADS_MODE) != ThreadsMode.DEDICATED) {
             throw new ConfigurationException("threads.mode=pinned takes one core, the event loop's: threads.cores="
                     + configuration.text(Settings.THREADS_CORES) + "; name one, or none");
         }
         try {
             return CorePlan.of(new LinuxHost()::text, cores.stream().findFirst());
         } catch (final IllegalArgumentException unusable) {
-            throw new ConfigurationException(unusable.getMessage()
-                    + "; give the process more cores, change threads.cores, or use --profile laptop");
+            throw new ConfigurationException(
+                    unusable.getMessage() + "; give the process the cores, or use --profile laptop");
         }
     }
 
@@ -78,6 +78,24 @@ public final class Pinning {
      * @throws CommandException USAGE if a thread cannot be moved
      */
     public String apply() {
+        return apply(true);
+    }
+
+    /**
+     * Keeps a driver or a sequencer off the core that a pinned gateway with the same settings takes.
+     *
+     * @param configuration of the process
+     * @return the verified affinities; empty in the other modes, and where this process has no choice of cores
+     */
+    public static Optional<String> keepOffEventLoopCore(final Configuration configuration) {
+        try {
+            return of(configuration).map(pinning -> pinning.apply(false));
+        } catch (final ConfigurationException confinedByOperator) {
+            return Optional.empty();
+        }
+    }
+
+    private String apply(final boolean hasEventLoop) {
         final ProcessThreads threads = new ProcessThreads();
         List<Task> misplaced = List.of();
         for (int pass = 0; pass < PASSES_MAX; pass++) {
@@ -85,7 +103,7 @@ public final class Pinning {
             misplaced = tasks.stream()
                     .filter(task -> !task.cpus().equals(placeOf(task)))
                     .toList();
-            if (misplaced.isEmpty() && tasks.stream().anyMatch(Pinning::isEventLoop)) {
+            if (misplaced.isEmpty() && tasks.stream().anyMatch(Pinning::isEventLoop) == hasEventLoop) {
                 return describe(tasks);
             }
             misplaced.forEach(task -> threads.tryMove(task.id(), placeOf(task)));
@@ -116,7 +134,7 @@ public final class Pinning {
         final Set<Integer> cpus =
                 others.stream().flatMap(task -> task.cpus().stream()).collect(Collectors.toSet());
         return "affinities verified: eventLoopCore=" + plan.eventLoop().id() + " isolated="
-                + plan.eventLoop().isIsolated() + " otherCores=" + CpuList.format(cpus) + " otherThreads="
+                + plan.eventLoop().isIsolated() + " otherCores=[" + CpuList.format(cpus) + "] otherThreads="
                 + others.size();
     }
 }

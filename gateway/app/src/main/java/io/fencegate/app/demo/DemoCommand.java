@@ -4,8 +4,13 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.process.Stage;
+import io.fencegate.tuning.Profile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,6 +63,10 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        // Fails before any process starts if the profile needs cores that this host lacks.
+        Pinning.of(Configuration.of(
+                Settings.all(),
+                List.of(Settings.profile(System.getProperty("fencegate.profile", Profile.DEFAULT_NAME)))));
         final Timeline timeline = new Timeline(terminal, output.json());
         try (Stage stage = Stage.open(keep, "fencegate-demo-")) {
             if (unfenced) {

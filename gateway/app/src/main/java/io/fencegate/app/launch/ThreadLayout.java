@@ -40,10 +40,10 @@ final class ThreadLayout {
         }
         if (configuration.get(Settings.THREADS_MODE) == ThreadsMode.SHARED) {
             if (idle == ThreadsIdle.SPIN || idle == ThreadsIdle.YIELD || !cores.isEmpty()) {
-                throw new ConfigurationException("threads that share their cores back off and are not pinned:"
+                throw new ConfigurationException("an event loop that shares its core can neither spin nor be pinned:"
                         + " threads.mode=shared threads.idle=" + configuration.text(Settings.THREADS_IDLE)
                         + " threads.cores=" + configuration.text(Settings.THREADS_CORES)
-                        + "; set threads.mode=dedicated, or use --profile pinned");
+                        + "; use --profile pinned, or set threads.mode=dedicated");
             }
             return idle == ThreadsIdle.WAKE ? Threading.SHARED.withWakeUps() : Threading.SHARED;
         }

@@ -3,6 +3,7 @@ package io.fencegate.app.roles;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
@@ -39,9 +40,9 @@ public final class DriverCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
-        return new Endpoints()
-                .with(
-                        Settings.CLIENT_AERON_DIRECTORY,
-                        Drivers.launch(configuration, directory, assembly).aeronDirectoryName());
+        final String aeronDirectory =
+                Drivers.launch(configuration, directory, assembly).aeronDirectoryName();
+        Pinning.keepOffEventLoopCore(configuration).ifPresent(terminal()::say);
+        return new Endpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.app.roles;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Endpoints;
@@ -64,6 +65,7 @@ public final class SequencerCommand extends RoleCommand {
                 ? Sequencers.launch(configuration, own, keys, admission, assembly)
                 : Sequencers.launchNode(configuration, node, own, keys, admission, assembly);
         Admissions.announce(admission, terminal());
+        Pinning.keepOffEventLoopCore(configuration).ifPresent(terminal()::say);
         return new Endpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);
     }
 }
