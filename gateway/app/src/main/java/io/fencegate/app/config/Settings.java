@@ -308,6 +308,8 @@ public final class Settings {
      */
     public static List<Setting<?>> all() {
         final List<Setting<?>> settings = new ArrayList<>(own());
+        settings.addAll(HostSettings.all());
+        settings.addAll(NodeSettings.all());
         settings.addAll(AeronSettings.all());
         return settings;
     }
