@@ -11,7 +11,7 @@
       SnapshotLimits (none where they never changed), the SnapshotAccesses of who may do what (the count of changes, then each rule; none where there are no rules), each
       SnapshotClient with its
       SnapshotEndeds and SnapshotAnswers, each SnapshotLease with its SnapshotWaits, the SnapshotWatches, the
-      SnapshotRoutes, SnapshotEnd: whole, or worth nothing. A SnapshotAccess before a client or a
+      SnapshotRoutes, SnapshotFeatures, SnapshotEnd: whole, or worth nothing. A SnapshotAccess before a client or a
       watch names whose it is, where it is somebody's. Each record fits one fragment. Times are milliseconds of log time unless said otherwise.
       A new field goes to the end of its block with sinceVersion; nothing is ever reused or reordered.
     -->
@@ -144,6 +144,10 @@
     <sbe:message name="SnapshotCharter" id="22" description="Whether the log has said by what it decides">
         <field name="digest" id="1" type="int64" description="62 bits that name the first limits, members and rules"/>
         <field name="isFounded" id="2" type="uint8" description="1 if commands are decided, 0 if they are refused still"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotFeatures" id="24" description="Left out at level 1, so that the first release reads the snapshot">
+        <field name="level" id="1" type="int32" description="The cluster's feature level"/>
     </sbe:message>
 
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, where they were changed">

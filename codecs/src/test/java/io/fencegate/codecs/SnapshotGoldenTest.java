@@ -14,6 +14,7 @@ import io.fencegate.codecs.snapshot.SnapshotClockEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
+import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
@@ -128,6 +129,7 @@ class SnapshotGoldenTest {
                         .live((short) 0x19)
                         .lastAction((short) 0x1A)
                         .encodedLength());
+        encodeFeatures();
         put(
                 "SnapshotCharter",
                 new SnapshotCharterEncoder()
@@ -243,5 +245,14 @@ class SnapshotGoldenTest {
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + encodedLength];
         buffer.getBytes(0, bytes);
         encoded.put(name, bytes);
+    }
+
+    private void encodeFeatures() {
+        put(
+                "SnapshotFeatures",
+                new SnapshotFeaturesEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .level(2)
+                        .encodedLength());
     }
 }

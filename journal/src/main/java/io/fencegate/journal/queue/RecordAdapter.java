@@ -1,6 +1,7 @@
 package io.fencegate.journal.queue;
 
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.journal.FenceRaisedDecoder;
 import io.fencegate.codecs.journal.GenerationStartedDecoder;
@@ -107,7 +108,7 @@ public final class RecordAdapter {
         final int end = offset + length;
         switch (header.templateId()) {
             case GenerationStartedDecoder.TEMPLATE_ID:
-                if (blockLength != GenerationStartedDecoder.BLOCK_LENGTH || block + blockLength != end) {
+                if (blockLength != actingLength(GenerationStartedDecoder.BLOCK_LENGTH) || block + blockLength != end) {
                     return false;
                 }
                 started.wrap(buffer, block, blockLength, version);
@@ -142,8 +143,8 @@ public final class RecordAdapter {
     }
 
     private boolean decodeAccepted(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
-        final int data = block + WriteAcceptedDecoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
-        if (header.blockLength() != WriteAcceptedDecoder.BLOCK_LENGTH || data > end) {
+        final int data = block + header.blockLength() + PayloadEncodingDecoder.varDataEncodingOffset();
+        if (header.blockLength() != actingLength(WriteAcceptedDecoder.BLOCK_LENGTH) || data > end) {
             return false;
         }
         accepted.wrap(buffer, block, header.blockLength(), header.version());
@@ -159,9 +160,9 @@ public final class RecordAdapter {
 
     private boolean holdsName(
             final UnsafeBuffer buffer, final int block, final int blockLengthExpected, final int end) {
-        final int nameAt = block + blockLengthExpected;
+        final int nameAt = block + header.blockLength();
         final int nameBegin = nameAt + NameEncodingDecoder.varDataEncodingOffset();
-        if (header.blockLength() != blockLengthExpected || nameBegin > end) {
+        if (header.blockLength() != actingLength(blockLengthExpected) || nameBegin > end) {
             return false;
         }
         final int nameLength = buffer.getShort(nameAt, NameEncodingDecoder.BYTE_ORDER) & 0xFFFF;
@@ -186,5 +187,10 @@ public final class RecordAdapter {
     public static int checksum(final UnsafeBuffer buffer, final int offset, final int length, final int salt) {
         final int begin = offset + JournalLimits.CHECKED_OFFSET;
         return Crc32c.INSTANCE.compute(buffer.addressOffset(), begin, length - JournalLimits.CHECKED_OFFSET) ^ salt;
+    }
+
+    /** The block length of the current message in the version that its header names. */
+    private int actingLength(final int newestLength) {
+        return SchemaHistory.JOURNAL.blockLength(header.templateId(), header.version(), newestLength);
     }
 }

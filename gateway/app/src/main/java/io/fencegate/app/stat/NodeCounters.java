@@ -111,6 +111,7 @@ final class NodeCounters implements CountersFile.Visitor {
                 node.put("limits", limit == null ? other : limit.label(), value);
             }
             case SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID -> node.put("keysRevision", value);
+            case SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID -> node.put("featureLevel", value);
             case SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID -> {
                 if (value != 0) {
                     keys.add(Math.min(code, keys.size()), String.format("%016x", value));

@@ -1,6 +1,7 @@
 package io.fencegate.client.gateway;
 
 import io.aeron.ExclusivePublication;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.GoodbyeEncoder;
 import io.fencegate.codecs.wire.HelloEncoder;
@@ -43,6 +44,7 @@ final class RequestPublisher {
     RequestPublisher(final ExclusivePublication publication) {
         this.publication = publication;
         write.wrapAndApplyHeader(writeFixed, 0, header);
+        SchemaHistory.WIRE.stamp(writeFixed);
     }
 
     long hello(final long correlationId, final long clientId) {
@@ -103,6 +105,7 @@ final class RequestPublisher {
     }
 
     private long offer(final int bodyLength) {
+        SchemaHistory.WIRE.stamp(buffer);
         return publication.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + bodyLength);
     }
 }

@@ -18,6 +18,7 @@ import io.fencegate.core.lease.watch.LeaseEvents;
 import io.fencegate.core.lease.watch.Watch;
 import io.fencegate.core.lease.watch.WatchTable;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 
 /**
@@ -55,11 +56,30 @@ public final class LeaseTable {
      */
     public LeaseTable(
             final LiveLimits limits, final TokenSequence tokens, final LeaseAnswers answers, final LeaseEvents events) {
+        this(limits, tokens, answers, events, clientId -> true);
+    }
+
+    /**
+     * An empty table that hands a lease to the first connected waiter. The others keep their places; if none is connected,
+     * the first one gets it.
+     *
+     * @param limits of the table
+     * @param tokens to grant
+     * @param answers receives the responses
+     * @param events receives what watchers see
+     * @param isConnected by clientId; it must depend on the log alone
+     */
+    public LeaseTable(
+            final LiveLimits limits,
+            final TokenSequence tokens,
+            final LeaseAnswers answers,
+            final LeaseEvents events,
+            final LongPredicate isConnected) {
         this.limits = limits;
         this.answers = answers;
         cache = new AnswerCache(limits);
         watches = new WatchTable(limits, events);
-        leases = new Succession(tokens, access, cache, watches, answers);
+        leases = new Succession(tokens, access, cache, watches, answers, isConnected);
         cancellation = new Cancellation(cache, leases);
     }
 

@@ -14,6 +14,7 @@ import io.fencegate.core.lease.order.Name;
 import io.fencegate.core.lease.order.NameTree;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.core.lease.watch.WatchTable;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -30,6 +31,7 @@ final class Succession {
     private final AnswerCache cache;
     private final LeaseAnswers answers;
     private final WatchTable watches;
+    private final LongPredicate isConnected;
     private final NameTree<Lease> leases = new NameTree<>();
     private final Chain<Lease> leasesFree = new Chain<>();
     private final ExpiryQueue<Lease> leasesByEnd = new ExpiryQueue<>();
@@ -43,7 +45,9 @@ final class Succession {
             final AccessTable access,
             final AnswerCache cache,
             final WatchTable watches,
-            final LeaseAnswers answers) {
+            final LeaseAnswers answers,
+            final LongPredicate isConnected) {
+        this.isConnected = isConnected;
         this.tokens = tokens;
         this.access = access;
         this.cache = cache;
@@ -136,7 +140,7 @@ final class Succession {
                 head != null;
                 head = lease.queue().first()) {
             if (!isPassedOver(head, lease, logTimeMs)) {
-                handOver(lease, head, logTimeMs);
+                handOver(lease, successor(lease, logTimeMs), logTimeMs);
                 return true;
             }
         }
@@ -272,6 +276,17 @@ final class Succession {
 
     int waits() {
         return waitsByEnd.size();
+    }
+
+    /** The first connected waiter that can take the lease, else the head of the queue, which the caller has checked. */
+    private Request successor(final Lease lease, final long logTimeMs) {
+        for (Request wait = lease.queue().first(); wait != null; wait = wait.next()) {
+            if (isConnected.test(wait.client().id()) && !wait.isOver(logTimeMs) && mayHold(wait, lease)) {
+                return wait;
+            }
+            servedBesides++;
+        }
+        return lease.queue().first();
     }
 
     private void tell(final LeaseEventKind kind, final Lease lease, final long logTimeMs) {

@@ -1,6 +1,5 @@
 package io.fencegate.sequencer.charter;
 
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.lease.command.LeaseLimits;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +19,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param limits with which the lease table begins; from then on they change by commands of the log
  */
 public record Charter(int members, long tickMs, LeaseLimits limits) {
-    /** Version of the rules by which the state machine makes answers of commands. */
+    /** Part of every digest in existing logs, so it never changes: new rules come with a {@link FeatureLevel}. */
     public static final int RULES_VERSION = 1;
+
+    /** Part of every digest in existing logs, so it never changes: newer versions come with a {@link FeatureLevel}. */
+    private static final int FOUNDING_PROTOCOL_VERSION = 1;
 
     private static final String ALGORITHM = "SHA-256";
 
@@ -48,6 +50,6 @@ public record Charter(int members, long tickMs, LeaseLimits limits) {
                 + limits.waitersPerResource() + " waiters=" + limits.waiters() + " clients=" + limits.clients()
                 + " watches=" + limits.watches() + " watchesPerSession=" + limits.watchesPerSession()
                 + " answersPerClient=" + limits.answersPerClient() + " answersKeptMs=" + limits.answersKeptMs()
-                + " rules=" + RULES_VERSION + " protocol=" + WireLimits.PROTOCOL_VERSION;
+                + " rules=" + RULES_VERSION + " protocol=" + FOUNDING_PROTOCOL_VERSION;
     }
 }

@@ -57,6 +57,7 @@ public final class CounterMirror {
         }
         addLimit(SequencerCountersDescriptor.SESSIONS_LIMIT_CODE, "sessions", () -> sessionsMax);
         add(SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID, "keys revision", counters::keysRevision);
+        add(SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID, "feature level", counters::featureLevel);
         final int typeId = SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID;
         cells.add(new Cell(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));
         cells.add(new Cell(typeId, 1, "key fingerprint: older", () -> counters.keyFingerprint(1)));

@@ -4,6 +4,7 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,6 +23,8 @@ public final class SequencerCounters {
     private final AtomicLong egressFailures = new AtomicLong();
     private final AtomicLong watchesDropped = new AtomicLong();
     private final AtomicLong positionApplied = new AtomicLong();
+    private final AtomicInteger featureLevel = new AtomicInteger(1);
+    private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
     private final AtomicLong beats = new AtomicLong();
     private final AtomicLong leaseEvents = new AtomicLong();
     private final AtomicLong founded = new AtomicLong();
@@ -271,5 +274,25 @@ public final class SequencerCounters {
         clients.lazySet(clientsNow);
         watches.lazySet(watchesNow);
         leaseEvents.lazySet(leaseEventsNow);
+    }
+
+    /** The cluster's feature level at this node's position. @return from 1 */
+    public int featureLevel() {
+        return featureLevel.get();
+    }
+
+    /** The log raised the feature level. @param level from 1 */
+    public void onFeatureLevel(final int level) {
+        featureLevel.set(level);
+    }
+
+    /** The highest feature level that every member supports. @return 1 while a member is silent */
+    public int featureLevelOfAll() {
+        return featureLevelOfAll.get();
+    }
+
+    /** Called by the maintenance thread. @param level the highest that every member supports */
+    public void onFeatureLevelOfAll(final int level) {
+        featureLevelOfAll.set(level);
     }
 }

@@ -89,6 +89,9 @@ public final class SequencerCountersDescriptor {
     /** Messages on the members' stream that were of no member of this cluster. */
     public static final int STRANGERS_HEARD_TYPE_ID = 5223;
 
+    /** The cluster's feature level. */
+    public static final int FEATURE_LEVEL_TYPE_ID = 5224;
+
     /** Offset of the member's id in a key. */
     public static final int MEMBER_ID_OFFSET = 0;
 
@@ -110,7 +113,7 @@ public final class SequencerCountersDescriptor {
      * @return true for the types of this descriptor
      */
     public static boolean isType(final int typeId) {
-        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= STRANGERS_HEARD_TYPE_ID;
+        return typeId >= POSITION_APPLIED_TYPE_ID && typeId <= FEATURE_LEVEL_TYPE_ID;
     }
 
     /**

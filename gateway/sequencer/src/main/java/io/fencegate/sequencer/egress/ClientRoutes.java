@@ -7,7 +7,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Through which cluster session a client is reached when the sequencer has something to say unasked: the latest session
- * in which it sent a command. Built from the log alone, so that every node knows the same; no answer depends on it.
+ * in which it sent a command. Built from the log alone, so that every node knows the same; a waiter
+ * without a route is passed over.
  *
  * <p>Bounded: while it is full, clients that it does not know get their answers only when they ask again. A route that
  * ends is used again for another client.

@@ -2,6 +2,7 @@ package io.fencegate.sequencer.ingress;
 
 import io.fencegate.codecs.wire.ChangeAccessDecoder;
 import io.fencegate.codecs.wire.DescribeAccessDecoder;
+import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.ResourceName;
@@ -20,13 +21,18 @@ final class AccessAdapter {
 
     private final ChangeAccessDecoder change = new ChangeAccessDecoder();
     private final DescribeAccessDecoder describe = new DescribeAccessDecoder();
+    private final MessageHeaderDecoder header;
+
+    AccessAdapter(final MessageHeaderDecoder header) {
+        this.header = header;
+    }
 
     ChangeAccessDecoder change(final DirectBuffer buffer, final int block) {
-        return change.wrap(buffer, block, ChangeAccessDecoder.BLOCK_LENGTH, ChangeAccessDecoder.SCHEMA_VERSION);
+        return change.wrap(buffer, block, header.blockLength(), header.version());
     }
 
     DescribeAccessDecoder describe(final DirectBuffer buffer, final int block) {
-        return describe.wrap(buffer, block, DescribeAccessDecoder.BLOCK_LENGTH, DescribeAccessDecoder.SCHEMA_VERSION);
+        return describe.wrap(buffer, block, header.blockLength(), header.version());
     }
 
     /** The change that was wrapped last, with the rule that its texts make. */

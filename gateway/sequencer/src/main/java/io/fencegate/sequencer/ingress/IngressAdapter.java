@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.ingress;
 
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.AcquireDecoder;
 import io.fencegate.codecs.wire.CancelWaitDecoder;
@@ -25,6 +26,7 @@ import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.sequencer.charter.KeyChange;
 import java.nio.ByteOrder;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -47,6 +49,7 @@ public final class IngressAdapter {
     private static final int MALFORMED = -1;
 
     private final LeaseCommandHandler handler;
+    private final IntSupplier versionMax;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AcquireDecoder acquire = new AcquireDecoder();
     private final RenewDecoder renew = new RenewDecoder();
@@ -63,7 +66,7 @@ public final class IngressAdapter {
     private final ChangeLimitsDecoder changeLimits = new ChangeLimitsDecoder();
     private final DescribeLimitsDecoder describeLimits = new DescribeLimitsDecoder();
     private final LeaseCommand command = new LeaseCommand();
-    private final AccessAdapter access = new AccessAdapter();
+    private final AccessAdapter access = new AccessAdapter(header);
 
     /**
      * Builds an adapter.
@@ -71,7 +74,18 @@ public final class IngressAdapter {
      * @param handler of the commands
      */
     public IngressAdapter(final LeaseCommandHandler handler) {
+        this(handler, () -> WireLimits.PROTOCOL_VERSION);
+    }
+
+    /**
+     * An adapter that refuses newer commands, as older members do, until all members can apply them.
+     *
+     * @param handler of the commands
+     * @param versionMax the newest wire version that the cluster's feature level allows
+     */
+    public IngressAdapter(final LeaseCommandHandler handler, final IntSupplier versionMax) {
         this.handler = handler;
+        this.versionMax = versionMax;
     }
 
     /**
@@ -88,7 +102,8 @@ public final class IngressAdapter {
         }
         header.wrap(buffer, offset);
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
-                || header.version() != MessageHeaderDecoder.SCHEMA_VERSION) {
+                || !SchemaHistory.WIRE.reads(header.version())
+                || header.version() > versionMax.getAsInt()) {
             refuse(buffer, offset + WireLimits.HEADER_LENGTH, offset + length);
             return;
         }
@@ -119,9 +134,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, AcquireDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        acquire.wrap(buffer, block, AcquireDecoder.BLOCK_LENGTH, AcquireDecoder.SCHEMA_VERSION);
+        acquire.wrap(buffer, block, header.blockLength(), header.version());
         command.from(acquire.clientId(), acquire.requestId()).terms(0, acquire.ttlMs(), acquire.waitMs());
-        if (takeLastName(buffer, block + AcquireDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onAcquire(command);
         }
     }
@@ -131,9 +146,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, RenewDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        renew.wrap(buffer, block, RenewDecoder.BLOCK_LENGTH, RenewDecoder.SCHEMA_VERSION);
+        renew.wrap(buffer, block, header.blockLength(), header.version());
         command.from(renew.clientId(), renew.requestId()).terms(renew.token(), renew.ttlMs(), 0);
-        if (takeLastName(buffer, block + RenewDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onRenew(command);
         }
     }
@@ -143,9 +158,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, ReleaseDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        release.wrap(buffer, block, ReleaseDecoder.BLOCK_LENGTH, ReleaseDecoder.SCHEMA_VERSION);
+        release.wrap(buffer, block, header.blockLength(), header.version());
         command.from(release.clientId(), release.requestId()).terms(release.token(), 0, 0);
-        if (takeLastName(buffer, block + ReleaseDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onRelease(command);
         }
     }
@@ -155,9 +170,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, CancelWaitDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        cancelWait.wrap(buffer, block, CancelWaitDecoder.BLOCK_LENGTH, CancelWaitDecoder.SCHEMA_VERSION);
+        cancelWait.wrap(buffer, block, header.blockLength(), header.version());
         command.from(cancelWait.clientId(), cancelWait.requestId()).waitRequestId(cancelWait.waitRequestId());
-        if (takeLastName(buffer, block + CancelWaitDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onCancelWait(command);
         }
     }
@@ -167,9 +182,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, RevokeDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        revoke.wrap(buffer, block, RevokeDecoder.BLOCK_LENGTH, RevokeDecoder.SCHEMA_VERSION);
+        revoke.wrap(buffer, block, header.blockLength(), header.version());
         command.from(revoke.clientId(), revoke.requestId()).terms(revoke.token(), 0, 0);
-        if (takeLastName(buffer, block + RevokeDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onRevoke(command);
         }
     }
@@ -179,11 +194,11 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, RaiseFloorDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        raiseFloor.wrap(buffer, block, RaiseFloorDecoder.BLOCK_LENGTH, RaiseFloorDecoder.SCHEMA_VERSION);
+        raiseFloor.wrap(buffer, block, header.blockLength(), header.version());
         command.from(raiseFloor.clientId(), raiseFloor.requestId())
                 .terms(raiseFloor.token(), 0, 0)
                 .proven(raiseFloor.provenClientId(), raiseFloor.proof());
-        if (takeLastName(buffer, block + RaiseFloorDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onRaiseFloor(command);
         }
     }
@@ -193,9 +208,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, DescribeDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        describe.wrap(buffer, block, DescribeDecoder.BLOCK_LENGTH, DescribeDecoder.SCHEMA_VERSION);
+        describe.wrap(buffer, block, header.blockLength(), header.version());
         command.from(describe.clientId(), describe.requestId());
-        if (takeLastName(buffer, block + DescribeDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onDescribe(command);
         }
     }
@@ -205,9 +220,9 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, WatchDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        watch.wrap(buffer, block, WatchDecoder.BLOCK_LENGTH, WatchDecoder.SCHEMA_VERSION);
+        watch.wrap(buffer, block, header.blockLength(), header.version());
         command.from(watch.clientId(), watch.requestId());
-        if (takeLastName(buffer, block + WatchDecoder.BLOCK_LENGTH, end)) {
+        if (takeLastName(buffer, block + header.blockLength(), end)) {
             handler.onWatch(command);
         }
     }
@@ -217,7 +232,7 @@ public final class IngressAdapter {
         if (!takeOnlyBlock(buffer, block, UnwatchDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        unwatch.wrap(buffer, block, UnwatchDecoder.BLOCK_LENGTH, UnwatchDecoder.SCHEMA_VERSION);
+        unwatch.wrap(buffer, block, header.blockLength(), header.version());
         handler.onUnwatch(unwatch.clientId(), unwatch.requestId(), unwatch.watchRequestId());
     }
 
@@ -226,7 +241,7 @@ public final class IngressAdapter {
         if (!takeOnlyBlock(buffer, block, ChangeKeyDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        changeKey.wrap(buffer, block, ChangeKeyDecoder.BLOCK_LENGTH, ChangeKeyDecoder.SCHEMA_VERSION);
+        changeKey.wrap(buffer, block, header.blockLength(), header.version());
         final Action action = Action.ofCode(changeKey.action());
         if (action == null) {
             handler.onMalformed(changeKey.clientId(), changeKey.requestId());
@@ -246,7 +261,7 @@ public final class IngressAdapter {
         if (!takeOnlyBlock(buffer, block, DescribeKeysDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        describeKeys.wrap(buffer, block, DescribeKeysDecoder.BLOCK_LENGTH, DescribeKeysDecoder.SCHEMA_VERSION);
+        describeKeys.wrap(buffer, block, header.blockLength(), header.version());
         handler.onDescribeKeys(describeKeys.clientId(), describeKeys.requestId());
     }
 
@@ -255,10 +270,10 @@ public final class IngressAdapter {
         if (!takeBlock(buffer, block, ListLeasesDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        listLeases.wrap(buffer, block, ListLeasesDecoder.BLOCK_LENGTH, ListLeasesDecoder.SCHEMA_VERSION);
+        listLeases.wrap(buffer, block, header.blockLength(), header.version());
         final long clientId = listLeases.clientId();
         final long requestId = listLeases.requestId();
-        final int prefix = block + ListLeasesDecoder.BLOCK_LENGTH;
+        final int prefix = block + header.blockLength();
         final int prefixLength = nameLength(buffer, prefix, end);
         final int after = prefix + NAME_LENGTH_BYTES + prefixLength;
         final int afterLength = prefixLength == MALFORMED ? MALFORMED : nameLength(buffer, after, end);
@@ -282,7 +297,7 @@ public final class IngressAdapter {
             return;
         }
         final ChangeAccessDecoder change = access.change(buffer, block);
-        final int principal = block + ChangeAccessDecoder.BLOCK_LENGTH;
+        final int principal = block + header.blockLength();
         final int principalLength = nameLength(buffer, principal, end);
         final int prefix = principal + NAME_LENGTH_BYTES + principalLength;
         final int prefixLength = principalLength == MALFORMED ? MALFORMED : nameLength(buffer, prefix, end);
@@ -308,7 +323,7 @@ public final class IngressAdapter {
         if (!takeOnlyBlock(buffer, block, ChangeLimitsDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        changeLimits.wrap(buffer, block, ChangeLimitsDecoder.BLOCK_LENGTH, ChangeLimitsDecoder.SCHEMA_VERSION);
+        changeLimits.wrap(buffer, block, header.blockLength(), header.version());
         handler.onChangeLimits(new LimitChange(
                 changeLimits.clientId(),
                 changeLimits.requestId(),
@@ -321,7 +336,7 @@ public final class IngressAdapter {
         if (!takeOnlyBlock(buffer, block, DescribeLimitsDecoder.BLOCK_LENGTH, end)) {
             return;
         }
-        describeLimits.wrap(buffer, block, DescribeLimitsDecoder.BLOCK_LENGTH, DescribeLimitsDecoder.SCHEMA_VERSION);
+        describeLimits.wrap(buffer, block, header.blockLength(), header.version());
         handler.onDescribeLimits(describeLimits.clientId(), describeLimits.requestId());
     }
 
@@ -337,7 +352,8 @@ public final class IngressAdapter {
 
     /** Whether the block is that of its template, and whole. If not, the command is refused. */
     private boolean takeBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
-        final boolean isWhole = header.blockLength() == blockLength && end - block >= blockLength;
+        final boolean isWhole =
+                header.blockLength() == actingLength(blockLength) && end - block >= header.blockLength();
         if (!isWhole) {
             refuse(buffer, block, end);
         }
@@ -346,7 +362,8 @@ public final class IngressAdapter {
 
     /** The same for a command without a name, which ends with its block. */
     private boolean takeOnlyBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
-        final boolean isWhole = header.blockLength() == blockLength && end - block == blockLength;
+        final boolean isWhole =
+                header.blockLength() == actingLength(blockLength) && end - block == header.blockLength();
         if (!isWhole) {
             refuse(buffer, block, end);
         }
@@ -375,5 +392,10 @@ public final class IngressAdapter {
 
     private static int lengthAt(final DirectBuffer buffer, final int offset) {
         return buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
+    }
+
+    /** The block length of the current message in the version that its header names. */
+    private int actingLength(final int newestLength) {
+        return SchemaHistory.WIRE.blockLength(header.templateId(), header.version(), newestLength);
     }
 }

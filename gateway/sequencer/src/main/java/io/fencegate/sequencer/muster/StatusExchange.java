@@ -6,6 +6,8 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
+import io.fencegate.sequencer.charter.FeatureLevel;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -15,6 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Tells the other members this one's status, and hears theirs: a stream of its own on the endpoint of each for votes and
  * heartbeats. A message that is lost is made good by the next.
+ *
+ * <p>The feature level that a member supports travels in the frame's reserved value, which the first release leaves at 0: that
+ * release refuses a longer message.
  *
  * <p>One thread.
  */
@@ -33,6 +38,7 @@ public final class StatusExchange implements AutoCloseable {
     private final ExclusivePublication[] publications;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MemberStatusDescriptor.LENGTH]);
     private final FragmentHandler onFragment;
+    private final int[] featureLevels;
     private long refused;
 
     /**
@@ -55,11 +61,14 @@ public final class StatusExchange implements AutoCloseable {
         this.endpoints = List.copyOf(endpoints);
         this.errorHandler = errorHandler;
         publications = new ExclusivePublication[endpoints.size()];
+        featureLevels = new int[endpoints.size()];
+        featureLevels[memberId] = FeatureLevel.SUPPORTED;
         onFragment = (message, offset, length, header) -> {
             final MemberStatus status = MemberStatusDescriptor.decode(message, offset, length, publications.length);
             if (status == null || status.memberId() == memberId) {
                 refused++;
             } else {
+                featureLevels[status.memberId()] = (int) header.reservedValue();
                 listener.accept(status);
             }
         };
@@ -86,7 +95,8 @@ public final class StatusExchange implements AutoCloseable {
         int told = 0;
         for (int i = 0; i < publications.length; i++) {
             if (i != memberId && isAdded(i)) {
-                final long result = publications[i].offer(buffer, 0, MemberStatusDescriptor.LENGTH);
+                final long result = publications[i].offer(
+                        buffer, 0, MemberStatusDescriptor.LENGTH, (term, offset, length) -> FeatureLevel.SUPPORTED);
                 told += result > 0 ? 1 : 0;
                 if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
                     CloseHelper.close(publications[i]);
@@ -100,6 +110,11 @@ public final class StatusExchange implements AutoCloseable {
     /** Messages that were none of another member of this cluster. @return their count */
     public long refused() {
         return refused;
+    }
+
+    /** The highest feature level that all members supported when they were last heard. @return from 1 */
+    public int featureLevelOfAll() {
+        return Math.max(FeatureLevel.INITIAL, Arrays.stream(featureLevels).min().orElseThrow());
     }
 
     @Override

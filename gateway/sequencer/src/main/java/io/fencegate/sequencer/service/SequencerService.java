@@ -14,6 +14,7 @@ import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
 import io.fencegate.sequencer.charter.Charter;
+import io.fencegate.sequencer.charter.FeatureLevel;
 import io.fencegate.sequencer.charter.Founding;
 import io.fencegate.sequencer.charter.FoundingTimer;
 import io.fencegate.sequencer.charter.KeyKeeper;
@@ -48,6 +49,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final SequencerCounters counters;
     private final Founding founding;
     private final KeyKeeper keys;
+    private final FeatureLevel features;
     private final TickTimer timer;
     private final ClientRoutes routes;
     private final AnswerRouter answers;
@@ -63,6 +65,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private LiveKeys restoredKeys = LiveKeys.NONE;
     private boolean restoredFounded;
     private long restoredDigest;
+    private int restoredFeatureLevel = FeatureLevel.INITIAL;
 
     /**
      * An empty sequencer.
@@ -81,16 +84,17 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         this.mirror = mirror;
         founding = new Founding(charter, counters);
         keys = new KeyKeeper(keyFile, counters);
+        features = new FeatureLevel(counters);
         timer = new TickTimer(charter.tickMs());
         final LiveLimits limits = new LiveLimits(charter.limits());
         routes = new ClientRoutes(limits);
         final EgressPublisher egress = new EgressPublisher(keys.sealer());
         answers = new AnswerRouter(routes, egress, new FloorPublisher(), new KeyPublisher(), counters);
         watches = new WatchRouter(new EventPublisher(), counters);
-        table = new LeaseTable(limits, tokens, answers, watches);
+        table = new LeaseTable(limits, tokens, answers, watches, this::isConnected);
         final AccessFlow access = new AccessFlow(table.access(), answers, watches);
         flow = new LeaseFlow(table, access, answers, founding, keys, new ProofJudge(keys.sealer()));
-        ingress = new IngressAdapter(flow);
+        ingress = new IngressAdapter(flow, features::wireVersion);
     }
 
     @Override
@@ -125,6 +129,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         keys.onNewTerm(cluster, timestamp);
         founding.onNewTerm(cluster, timestamp);
         timer.onNewTerm(cluster, timestamp);
+        features.onNewTerm();
+        features.propose(cluster, timestamp);
         counters.onApplied(cluster.logPosition());
     }
 
@@ -137,6 +143,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             final int length,
             final Header header) {
         final long logTimeMs = advance(timestamp);
+        if (session == null) {
+            // Logged by FeatureLevel, for older releases only.
+            return;
+        }
         flow.at(session, principals.of(session), logTimeMs, cluster.logPosition());
         ingress.onMessage(buffer, offset, length);
         keepTicking(timestamp);
@@ -150,6 +160,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             founding.onFired(cluster, correlationId);
         } else if (proposal == FoundingTimer.KEY) {
             keys.onFired(cluster, correlationId);
+        } else if (FeatureLevel.isTimer(correlationId)) {
+            features.onFired(cluster, correlationId);
         } else if (timer.onFired(correlationId)) {
             if (table.sweep(logTimeMs, WORK_PER_TICK) >= WORK_PER_TICK) {
                 timer.hurry(cluster, timestamp);
@@ -205,6 +217,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         // Not before: a digest that was altered is damage, and not another cluster's.
         founding.restore(restoredFounded, restoredDigest);
         keys.restore(restoredKeys);
+        features.raise(restoredFeatureLevel);
+    }
+
+    @Override
+    public void onFeatureLevel(final int level) {
+        restoredFeatureLevel = level;
     }
 
     @Override
@@ -241,6 +259,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         snapshot.keys(keys.live());
         state().visit(snapshot);
         routes.forEach(snapshot::onRoute);
+        if (features.level() > FeatureLevel.INITIAL) {
+            snapshot.featureLevel(features.level());
+        }
         snapshot.end();
     }
 
@@ -259,7 +280,13 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         return clock.advance(tokens.leadershipTermId(), timestamp);
     }
 
+    private boolean isConnected(final long clientId) {
+        return features.level() < FeatureLevel.CONNECTED_WAITERS_FIRST
+                || routes.sessionOf(clientId) != ClientRoutes.NO_SESSION;
+    }
+
     private void keepTicking(final long timestamp) {
+        features.propose(cluster, timestamp);
         if (table.leases() > 0 || table.waiters() > 0 || table.watches() > 0) {
             timer.start(cluster, timestamp);
         }

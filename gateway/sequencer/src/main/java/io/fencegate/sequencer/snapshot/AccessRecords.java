@@ -1,6 +1,7 @@
 package io.fencegate.sequencer.snapshot;
 
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.snapshot.MessageHeaderDecoder;
 import io.fencegate.codecs.snapshot.MessageHeaderEncoder;
 import io.fencegate.codecs.snapshot.NameEncodingDecoder;
 import io.fencegate.codecs.snapshot.SnapshotAccessDecoder;
@@ -74,9 +75,14 @@ final class AccessRecords {
     }
 
     /** Decodes a record whose block is there, and tells it on. */
-    void onRecord(final DirectBuffer buffer, final int block, final int end, final LeaseStateVisitor state) {
-        decoder.wrap(buffer, block, SnapshotAccessDecoder.BLOCK_LENGTH, SnapshotAccessDecoder.SCHEMA_VERSION);
-        final int principalAt = block + SnapshotAccessDecoder.BLOCK_LENGTH;
+    void onRecord(
+            final MessageHeaderDecoder header,
+            final DirectBuffer buffer,
+            final int block,
+            final int end,
+            final LeaseStateVisitor state) {
+        decoder.wrap(buffer, block, header.blockLength(), header.version());
+        final int principalAt = block + header.blockLength();
         final String principal = text(buffer, principalAt, end);
         final int prefixAt =
                 principalAt + NAME_LENGTH_BYTES + (buffer.getShort(principalAt, ByteOrder.LITTLE_ENDIAN) & 0xFFFF);

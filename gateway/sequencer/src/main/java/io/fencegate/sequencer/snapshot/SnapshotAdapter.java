@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.snapshot;
 
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.snapshot.MessageHeaderDecoder;
 import io.fencegate.codecs.snapshot.NameEncodingDecoder;
@@ -12,6 +13,7 @@ import io.fencegate.codecs.snapshot.SnapshotClockDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsDecoder;
+import io.fencegate.codecs.snapshot.SnapshotFeaturesDecoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsDecoder;
@@ -97,8 +99,7 @@ public final class SnapshotAdapter {
             throw new SnapshotException("a snapshot's record has a bad length: length=" + length);
         }
         header.wrap(buffer, offset);
-        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
-                || header.version() != MessageHeaderDecoder.SCHEMA_VERSION) {
+        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID || !SchemaHistory.SNAPSHOT.reads(header.version())) {
             throw new SnapshotException("a snapshot's record is of another schema: schemaId=" + header.schemaId()
                     + " version=" + header.version());
         }
@@ -135,6 +136,7 @@ public final class SnapshotAdapter {
             case SnapshotWaitDecoder.TEMPLATE_ID -> onWait(buffer, block, end);
             case SnapshotWatchDecoder.TEMPLATE_ID -> onWatch(buffer, block, end);
             case SnapshotRouteDecoder.TEMPLATE_ID -> onRoute(buffer, block, end);
+            case SnapshotFeaturesDecoder.TEMPLATE_ID -> onFeatures(buffer, block, end);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, block, end);
             default -> throw new SnapshotException("unknown record in a snapshot: template=" + templateId);
         }
@@ -157,22 +159,22 @@ public final class SnapshotAdapter {
 
     private void onBegin(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotBeginDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotBeginDecoder begin = new SnapshotBeginDecoder()
-                .wrap(buffer, block, SnapshotBeginDecoder.BLOCK_LENGTH, SnapshotBeginDecoder.SCHEMA_VERSION);
+        final SnapshotBeginDecoder begin =
+                new SnapshotBeginDecoder().wrap(buffer, block, header.blockLength(), header.version());
         handler.onBegin(begin.logPosition(), begin.timerId(), begin.timerIsRunning() == 1);
     }
 
     private void onCharter(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotCharterDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotCharterDecoder charter = new SnapshotCharterDecoder()
-                .wrap(buffer, block, SnapshotCharterDecoder.BLOCK_LENGTH, SnapshotCharterDecoder.SCHEMA_VERSION);
+        final SnapshotCharterDecoder charter =
+                new SnapshotCharterDecoder().wrap(buffer, block, header.blockLength(), header.version());
         handler.onCharter(charter.isFounded() == 1, charter.digest());
     }
 
     private void onKeys(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotKeysDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotKeysDecoder keys = new SnapshotKeysDecoder()
-                .wrap(buffer, block, SnapshotKeysDecoder.BLOCK_LENGTH, SnapshotKeysDecoder.SCHEMA_VERSION);
+        final SnapshotKeysDecoder keys =
+                new SnapshotKeysDecoder().wrap(buffer, block, header.blockLength(), header.version());
         final List<Long> live = List.of(keys.newest(), keys.older()).subList(0, keys.live());
         final Action action = Action.ofCode(keys.lastAction());
         final KeyChange last = action == null
@@ -189,29 +191,29 @@ public final class SnapshotAdapter {
 
     private void onClock(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotClockDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotClockDecoder clock = new SnapshotClockDecoder()
-                .wrap(buffer, block, SnapshotClockDecoder.BLOCK_LENGTH, SnapshotClockDecoder.SCHEMA_VERSION);
+        final SnapshotClockDecoder clock =
+                new SnapshotClockDecoder().wrap(buffer, block, header.blockLength(), header.version());
         state.onClock(clock.leadershipTermId(), clock.timestampMs(), clock.logTimeMs());
     }
 
     private void onTokens(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotTokensDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotTokensDecoder tokens = new SnapshotTokensDecoder()
-                .wrap(buffer, block, SnapshotTokensDecoder.BLOCK_LENGTH, SnapshotTokensDecoder.SCHEMA_VERSION);
+        final SnapshotTokensDecoder tokens =
+                new SnapshotTokensDecoder().wrap(buffer, block, header.blockLength(), header.version());
         state.onTokens(tokens.termOffset(), tokens.leadershipTermId(), tokens.serial());
     }
 
     private void onEvents(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotEventsDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotEventsDecoder events = new SnapshotEventsDecoder()
-                .wrap(buffer, block, SnapshotEventsDecoder.BLOCK_LENGTH, SnapshotEventsDecoder.SCHEMA_VERSION);
+        final SnapshotEventsDecoder events =
+                new SnapshotEventsDecoder().wrap(buffer, block, header.blockLength(), header.version());
         state.onEvents(events.revision(), events.watchNumberLast());
     }
 
     private void onLimits(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotLimitsDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotLimitsDecoder limits = new SnapshotLimitsDecoder()
-                .wrap(buffer, block, SnapshotLimitsDecoder.BLOCK_LENGTH, SnapshotLimitsDecoder.SCHEMA_VERSION);
+        final SnapshotLimitsDecoder limits =
+                new SnapshotLimitsDecoder().wrap(buffer, block, header.blockLength(), header.version());
         state.onLimits(
                 LeaseLimits.of(limit -> limits.values(limit.code() - 1)),
                 limits.revision(),
@@ -221,12 +223,12 @@ public final class SnapshotAdapter {
 
     private void onAccess(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotAccessDecoder.BLOCK_LENGTH, block, end);
-        access.onRecord(buffer, block, end, state);
+        access.onRecord(header, buffer, block, end, state);
     }
 
     private void onClient(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotClientDecoder.BLOCK_LENGTH, block, end);
-        client.wrap(buffer, block, SnapshotClientDecoder.BLOCK_LENGTH, SnapshotClientDecoder.SCHEMA_VERSION);
+        client.wrap(buffer, block, header.blockLength(), header.version());
         clientIdLast = client.clientId();
         state.onClient(
                 clientIdLast,
@@ -238,13 +240,13 @@ public final class SnapshotAdapter {
 
     private void onEnded(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotEndedDecoder.BLOCK_LENGTH, block, end);
-        ended.wrap(buffer, block, SnapshotEndedDecoder.BLOCK_LENGTH, SnapshotEndedDecoder.SCHEMA_VERSION);
+        ended.wrap(buffer, block, header.blockLength(), header.version());
         state.onEnded(ended.token(), LeaseEnd.ofCode(ended.end()));
     }
 
     private void onAnswer(final DirectBuffer buffer, final int block, final int end) {
         final int nameOffset = nameOffset(SnapshotAnswerDecoder.BLOCK_LENGTH, buffer, block, end);
-        answer.wrap(buffer, block, SnapshotAnswerDecoder.BLOCK_LENGTH, SnapshotAnswerDecoder.SCHEMA_VERSION);
+        answer.wrap(buffer, block, header.blockLength(), header.version());
         command.from(clientIdLast, answer.requestId())
                 .terms(answer.token(), answer.ttlMs(), answer.waitMs())
                 .waitRequestId(answer.waitRequestId())
@@ -263,14 +265,14 @@ public final class SnapshotAdapter {
 
     private void onLease(final DirectBuffer buffer, final int block, final int end) {
         final int nameOffset = nameOffset(SnapshotLeaseDecoder.BLOCK_LENGTH, buffer, block, end);
-        lease.wrap(buffer, block, SnapshotLeaseDecoder.BLOCK_LENGTH, SnapshotLeaseDecoder.SCHEMA_VERSION);
+        lease.wrap(buffer, block, header.blockLength(), header.version());
         state.onLease(
                 lease.holder(), lease.token(), lease.ttlMs(), lease.deadlineMs(), buffer, nameOffset, end - nameOffset);
     }
 
     private void onWait(final DirectBuffer buffer, final int block, final int end) {
         final int nameOffset = nameOffset(SnapshotWaitDecoder.BLOCK_LENGTH, buffer, block, end);
-        wait.wrap(buffer, block, SnapshotWaitDecoder.BLOCK_LENGTH, SnapshotWaitDecoder.SCHEMA_VERSION);
+        wait.wrap(buffer, block, header.blockLength(), header.version());
         command.from(wait.clientId(), wait.requestId())
                 .terms(0, wait.ttlMs(), wait.waitMs())
                 .name(buffer, nameOffset, end - nameOffset);
@@ -279,23 +281,30 @@ public final class SnapshotAdapter {
 
     private void onWatch(final DirectBuffer buffer, final int block, final int end) {
         final int prefixOffset = nameOffset(SnapshotWatchDecoder.BLOCK_LENGTH, buffer, block, end);
-        watch.wrap(buffer, block, SnapshotWatchDecoder.BLOCK_LENGTH, SnapshotWatchDecoder.SCHEMA_VERSION);
+        watch.wrap(buffer, block, header.blockLength(), header.version());
         command.from(watch.clientId(), watch.requestId())
                 .by(access.takeOwner())
                 .name(buffer, prefixOffset, end - prefixOffset);
         state.onWatch(watch.number(), command, watch.sessionId());
     }
 
+    private void onFeatures(final DirectBuffer buffer, final int block, final int end) {
+        checkBlock(SnapshotFeaturesDecoder.BLOCK_LENGTH, block, end);
+        handler.onFeatureLevel(new SnapshotFeaturesDecoder()
+                .wrap(buffer, block, header.blockLength(), header.version())
+                .level());
+    }
+
     private void onRoute(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotRouteDecoder.BLOCK_LENGTH, block, end);
-        route.wrap(buffer, block, SnapshotRouteDecoder.BLOCK_LENGTH, SnapshotRouteDecoder.SCHEMA_VERSION);
+        route.wrap(buffer, block, header.blockLength(), header.version());
         handler.onRoute(route.clientId(), route.sessionId());
     }
 
     private void onEnd(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotEndDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotEndDecoder last = new SnapshotEndDecoder()
-                .wrap(buffer, block, SnapshotEndDecoder.BLOCK_LENGTH, SnapshotEndDecoder.SCHEMA_VERSION);
+        final SnapshotEndDecoder last =
+                new SnapshotEndDecoder().wrap(buffer, block, header.blockLength(), header.version());
         check("records", last.records(), tally.records());
         check("clients", last.clients(), tally.records(SnapshotClientDecoder.TEMPLATE_ID));
         check("answers", last.answers(), tally.records(SnapshotAnswerDecoder.TEMPLATE_ID));
@@ -311,8 +320,8 @@ public final class SnapshotAdapter {
     /** Where the name begins that ends this record. */
     private int nameOffset(final int blockLength, final DirectBuffer buffer, final int block, final int end) {
         checkBlock(blockLength, block, end - NAME_LENGTH_BYTES);
-        final int nameOffset = block + blockLength + NAME_LENGTH_BYTES;
-        final int length = buffer.getShort(block + blockLength, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
+        final int nameOffset = block + header.blockLength() + NAME_LENGTH_BYTES;
+        final int length = buffer.getShort(block + header.blockLength(), ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
         if (length > WireLimits.NAME_LENGTH_MAX || nameOffset + length != end) {
             throw new SnapshotException("a snapshot's record has a bad name: length=" + length);
         }
@@ -320,9 +329,9 @@ public final class SnapshotAdapter {
     }
 
     private void checkBlock(final int blockLength, final int block, final int end) {
-        if (header.blockLength() != blockLength || end - block < blockLength) {
+        if (header.blockLength() != actingLength(blockLength) || end - block < header.blockLength()) {
             throw new SnapshotException("a snapshot's record has a bad block: blockLength=" + header.blockLength()
-                    + " expected=" + blockLength + " left=" + (end - block));
+                    + " expected=" + actingLength(blockLength) + " left=" + (end - block));
         }
     }
 
@@ -330,5 +339,10 @@ public final class SnapshotAdapter {
         if (said != found) {
             throw new SnapshotException("a snapshot is not whole: " + what + "=" + found + " expected=" + said);
         }
+    }
+
+    /** The block length of the current message in the version that its header names. */
+    private int actingLength(final int newestLength) {
+        return SchemaHistory.SNAPSHOT.blockLength(header.templateId(), header.version(), newestLength);
     }
 }

@@ -42,4 +42,7 @@ public interface SnapshotHandler {
 
     /** The snapshot is whole: what it told holds from now on. */
     void onWhole();
+
+    /** The cluster's feature level; not called for level 1. @param level from 2 */
+    default void onFeatureLevel(final int level) {}
 }

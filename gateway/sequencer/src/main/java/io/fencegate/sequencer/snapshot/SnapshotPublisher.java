@@ -11,6 +11,7 @@ import io.fencegate.codecs.snapshot.SnapshotClockEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEventsEncoder;
+import io.fencegate.codecs.snapshot.SnapshotFeaturesEncoder;
 import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
@@ -90,6 +91,14 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                 .digest(digest)
                 .isFounded((short) (isFounded ? 1 : 0));
         put(SnapshotCharterEncoder.TEMPLATE_ID, charter.encodedLength());
+    }
+
+    /** Writes the cluster's feature level. @param level from 2 */
+    public void featureLevel(final int level) {
+        final SnapshotFeaturesEncoder features = new SnapshotFeaturesEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .level(level);
+        put(SnapshotFeaturesEncoder.TEMPLATE_ID, features.encodedLength());
     }
 
     /**

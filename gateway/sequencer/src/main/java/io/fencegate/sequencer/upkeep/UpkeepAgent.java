@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.client.ClusterException;
+import io.fencegate.sequencer.charter.FeatureLevel;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.muster.LogExtent;
 import io.fencegate.sequencer.muster.MemberStatus;
@@ -172,7 +173,9 @@ public final class UpkeepAgent implements Agent {
         if (consensus == null) {
             return muster(nowMs, own);
         }
-        if (muster.isComplete(nowMs, membership.founders())) {
+        final boolean areAllHeard = muster.isComplete(nowMs, membership.founders());
+        service.onFeatureLevelOfAll(areAllHeard ? exchange.featureLevelOfAll() : FeatureLevel.INITIAL);
+        if (areAllHeard) {
             nextTickMs = nowMs + place.config().tickMs();
         }
         tell(muster.laxity(nowMs, own));

@@ -91,7 +91,7 @@ final class RigCluster implements Cluster {
 
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
-        throw notAskedFor("a message to itself");
+        return 1;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.fencegate.storage.flow;
 
-import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
@@ -65,7 +65,8 @@ final class LineFlow implements RequestHandler {
     public void onHello(
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
         final Answer answer = session.answers().reserve();
-        if (protocolVersion != WireLimits.PROTOCOL_VERSION) {
+        final int version = SchemaHistory.WIRE.negotiate(protocolVersion);
+        if (!SchemaHistory.WIRE.reads(version)) {
             refuseRequest(session, answer, Verdict.MALFORMED, correlationId, WireTemplates.HELLO);
         } else if (session.answers().isFull()) {
             refuseRequest(session, answer, Verdict.OVERLOADED, correlationId, WireTemplates.HELLO);
@@ -74,6 +75,7 @@ final class LineFlow implements RequestHandler {
             session.leave(SessionEnd.SESSION_LIMIT);
         } else {
             sessions.welcome(session, numbers.next(), clientId);
+            session.protocolVersion(version);
             answer.welcome(correlationId);
             session.answers().add();
         }

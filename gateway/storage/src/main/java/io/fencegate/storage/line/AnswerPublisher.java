@@ -189,7 +189,7 @@ final class AnswerPublisher implements Outlet {
                 .generation(facts.generation())
                 .payloadLengthMax(facts.payloadLengthMax())
                 .answersPendingMax(facts.answersPendingMax())
-                .protocolVersion(WireLimits.PROTOCOL_VERSION);
+                .protocolVersion(session.protocolVersion());
         claim.commit();
         return Result.SENT;
     }

@@ -1,5 +1,6 @@
 package io.fencegate.storage.line;
 
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
@@ -73,7 +74,7 @@ final class RequestAdapter {
         final int templateId = header.templateId();
         final int body = offset + WireLimits.HEADER_LENGTH;
         final int bodyLength = length - WireLimits.HEADER_LENGTH;
-        if (header.schemaId() != WriteDecoder.SCHEMA_ID || header.version() != WireLimits.PROTOCOL_VERSION) {
+        if (header.schemaId() != WriteDecoder.SCHEMA_ID || !SchemaHistory.WIRE.reads(header.version())) {
             handler.onMalformed(session, 0, templateId);
         } else if (templateId == HelloDecoder.TEMPLATE_ID) {
             onHello(session, buffer, body, bodyLength);
@@ -127,7 +128,7 @@ final class RequestAdapter {
             handler.onMalformed(session, 0, HelloDecoder.TEMPLATE_ID);
             return;
         }
-        hello.wrap(buffer, body, HelloDecoder.BLOCK_LENGTH, WireLimits.PROTOCOL_VERSION);
+        hello.wrap(buffer, body, header.blockLength(), header.version());
         handler.onHello(session, hello.correlationId(), hello.clientId(), hello.protocolVersion());
     }
 
@@ -137,9 +138,9 @@ final class RequestAdapter {
             handler.onMalformed(session, 0, OpenDecoder.TEMPLATE_ID);
             return;
         }
-        open.wrap(buffer, body, OpenDecoder.BLOCK_LENGTH, WireLimits.PROTOCOL_VERSION);
+        open.wrap(buffer, body, header.blockLength(), header.version());
         openRequest
-                .name(buffer, body + OpenDecoder.BLOCK_LENGTH + NAME_HEAD, nameLength)
+                .name(buffer, body + header.blockLength() + NAME_HEAD, nameLength)
                 .grant(open.token(), open.clientId(), open.seal());
         handler.onOpen(session, open.correlationId(), openRequest);
     }
@@ -150,15 +151,15 @@ final class RequestAdapter {
             final int body,
             final int bodyLength,
             final int bodyLengthSent) {
-        final int payload = WriteDecoder.BLOCK_LENGTH + PAYLOAD_HEAD;
+        final int payload = header.blockLength() + PAYLOAD_HEAD;
         final boolean isReadable = bodyLength >= payload
-                && header.blockLength() == WriteDecoder.BLOCK_LENGTH
-                && bodyLengthSent - payload == buffer.getInt(body + WriteDecoder.BLOCK_LENGTH, WriteDecoder.BYTE_ORDER);
+                && header.blockLength() == actingLength(WriteDecoder.BLOCK_LENGTH)
+                && bodyLengthSent - payload == buffer.getInt(body + header.blockLength(), WriteDecoder.BYTE_ORDER);
         if (!isReadable) {
             handler.onMalformed(session, 0, WriteDecoder.TEMPLATE_ID);
             return;
         }
-        write.wrap(buffer, body, WriteDecoder.BLOCK_LENGTH, WireLimits.PROTOCOL_VERSION);
+        write.wrap(buffer, body, header.blockLength(), header.version());
         writeRequest
                 .header(write.handle(), write.token(), write.sequence(), (int) write.payloadCrc())
                 .payload(buffer, body + payload, bodyLengthSent - payload);
@@ -171,8 +172,8 @@ final class RequestAdapter {
             handler.onMalformed(session, 0, ReadDecoder.TEMPLATE_ID);
             return;
         }
-        read.wrap(buffer, body, ReadDecoder.BLOCK_LENGTH, WireLimits.PROTOCOL_VERSION);
-        openRequest.name(buffer, body + ReadDecoder.BLOCK_LENGTH + NAME_HEAD, nameLength);
+        read.wrap(buffer, body, header.blockLength(), header.version());
+        openRequest.name(buffer, body + header.blockLength() + NAME_HEAD, nameLength);
         handler.onRead(session, read.correlationId(), openRequest);
     }
 
@@ -182,20 +183,26 @@ final class RequestAdapter {
             handler.onMalformed(session, 0, ReadByHandleDecoder.TEMPLATE_ID);
             return;
         }
-        readByHandle.wrap(buffer, body, ReadByHandleDecoder.BLOCK_LENGTH, WireLimits.PROTOCOL_VERSION);
+        readByHandle.wrap(buffer, body, header.blockLength(), header.version());
         handler.onReadByHandle(session, readByHandle.correlationId(), readByHandle.handle());
     }
 
     private boolean isBlock(final int blockLength, final int bodyLength) {
-        return header.blockLength() == blockLength && bodyLength == blockLength;
+        return header.blockLength() == actingLength(blockLength) && bodyLength == header.blockLength();
     }
 
     /** Length of the name that ends the message, or -1 if the lengths do not fit each other. */
-    private int nameLength(final DirectBuffer buffer, final int body, final int blockLength, final int bodyLength) {
+    private int nameLength(final DirectBuffer buffer, final int body, final int newestLength, final int bodyLength) {
+        final int blockLength = actingLength(newestLength);
         if (header.blockLength() != blockLength || bodyLength < blockLength + NAME_HEAD) {
             return -1;
         }
         final int nameLength = buffer.getShort(body + blockLength, OpenDecoder.BYTE_ORDER) & 0xFFFF;
         return bodyLength == blockLength + NAME_HEAD + nameLength ? nameLength : -1;
+    }
+
+    /** The block length of the current message in the version that its header names. */
+    private int actingLength(final int newestLength) {
+        return SchemaHistory.WIRE.blockLength(header.templateId(), header.version(), newestLength);
     }
 }

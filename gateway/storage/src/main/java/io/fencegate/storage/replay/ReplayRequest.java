@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
@@ -15,9 +16,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The replay agent's thread; filled once.
  */
 final class ReplayRequest {
-    private static final int NAME_OFFSET =
-            WireLimits.HEADER_LENGTH + ReplayDecoder.BLOCK_LENGTH + NameEncodingDecoder.varDataEncodingOffset();
-
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReplayDecoder replay = new ReplayDecoder();
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[WireLimits.NAME_LENGTH_MAX]);
@@ -30,19 +28,24 @@ final class ReplayRequest {
 
     /** Takes a request in; false if the message is none. */
     boolean decode(final DirectBuffer buffer, final int offset, final int length) {
-        if (length < NAME_OFFSET) {
+        if (length < WireLimits.HEADER_LENGTH) {
             return false;
         }
         header.wrap(buffer, offset);
-        nameLength = length - NAME_OFFSET;
+        final int nameOffset =
+                WireLimits.HEADER_LENGTH + header.blockLength() + NameEncodingDecoder.varDataEncodingOffset();
+        nameLength = length - nameOffset;
         if (header.schemaId() != ReplayDecoder.SCHEMA_ID
-                || header.version() != WireLimits.PROTOCOL_VERSION
+                || !SchemaHistory.WIRE.reads(header.version())
                 || header.templateId() != ReplayDecoder.TEMPLATE_ID
-                || header.blockLength() != ReplayDecoder.BLOCK_LENGTH
-                || !ResourceName.isValid(buffer, offset + NAME_OFFSET, nameLength)) {
+                || header.blockLength()
+                        != SchemaHistory.WIRE.blockLength(
+                                ReplayDecoder.TEMPLATE_ID, header.version(), ReplayDecoder.BLOCK_LENGTH)
+                || nameLength < 0
+                || !ResourceName.isValid(buffer, offset + nameOffset, nameLength)) {
             return false;
         }
-        replay.wrap(buffer, offset + WireLimits.HEADER_LENGTH, ReplayDecoder.BLOCK_LENGTH, header.version());
+        replay.wrap(buffer, offset + WireLimits.HEADER_LENGTH, header.blockLength(), header.version());
         clientId = replay.clientId();
         position = replay.position();
         token = replay.token();
@@ -52,7 +55,7 @@ final class ReplayRequest {
         if (position < 0 || !isBegin || replay.following() > 1 || replay.resourceLength() != nameLength) {
             return false;
         }
-        name.putBytes(0, buffer, offset + NAME_OFFSET, nameLength);
+        name.putBytes(0, buffer, offset + nameOffset, nameLength);
         return true;
     }
 

@@ -19,6 +19,7 @@ public final class Session {
     private SessionEnd end;
     private long number = FenceTable.NO_SESSION;
     private long clientId;
+    private int protocolVersion;
     private long helloAwaitedNs;
     private long heardNs;
     private long blockedSinceNs = NOT_BLOCKED;
@@ -194,5 +195,15 @@ public final class Session {
     /** Client of this session. @return its clientId, 0 before the hello */
     public long clientId() {
         return clientId;
+    }
+
+    /** The wire version agreed at the hello. @return 0 before it */
+    public int protocolVersion() {
+        return protocolVersion;
+    }
+
+    /** Records the wire version. @param agreed the highest that client and gateway know */
+    public void protocolVersion(final int agreed) {
+        protocolVersion = agreed;
     }
 }

@@ -63,6 +63,7 @@ final class Reply {
                 numbers.put("session", welcome.session());
                 numbers.put("journalId", welcome.journalId());
                 numbers.put("generation", welcome.generation());
+                numbers.put("protocolVersion", (long) welcome.protocolVersion());
                 numbers.put("payloadLengthMax", (long) welcome.payloadLengthMax());
                 numbers.put("answersPendingMax", (long) welcome.answersPendingMax());
                 return new Reply("Welcome", Verdict.ACCEPTED, numbers, null);

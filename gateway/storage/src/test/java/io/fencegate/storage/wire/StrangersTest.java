@@ -68,9 +68,12 @@ class StrangersTest {
             assertEquals("RequestRefused MALFORMED", alice.read("orders").brief());
             alice.sendKeepAlive();
             assertEquals("RequestRefused MALFORMED", alice.reply().brief());
-            alice.sendHello(2);
+            alice.sendHello(0);
             assertEquals("RequestRefused MALFORMED", alice.reply().brief(), "a version that nobody knows");
-            assertEquals("Welcome", alice.hello().name);
+            alice.sendHello(WireLimits.PROTOCOL_VERSION + 1);
+            final Reply welcome = alice.reply();
+            assertEquals("Welcome", welcome.name);
+            assertEquals(WireLimits.PROTOCOL_VERSION, welcome.get("protocolVersion"));
             final Reply again = alice.hello();
             assertEquals("RequestRefused MALFORMED", again.brief());
             assertEquals(1, again.get("templateId"));

@@ -108,7 +108,8 @@ final class NodeContext implements Cluster {
 
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
-        throw new UnsupportedOperationException("the service says nothing to itself");
+        // The only such message is for older releases, which the simulator does not run.
+        return 1;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.fencegate.verification.simulator.sequencer;
 import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
 import io.fencegate.sequencer.charter.Charter;
+import io.fencegate.sequencer.charter.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
@@ -76,6 +77,8 @@ final class SimulatedNode extends Actor {
     @Override
     protected void onStart() {
         final SequencerCounters counters = new SequencerCounters();
+        // Node 0 never proposes a level, so runs switch at their start, in their middle, or not at all.
+        counters.onFeatureLevelOfAll(index == 0 ? FeatureLevel.INITIAL : FeatureLevel.SUPPORTED);
         service = new SequencerService(
                 new Charter(settings.nodes(), settings.tickMs(), settings.limits()),
                 settings.keys(),

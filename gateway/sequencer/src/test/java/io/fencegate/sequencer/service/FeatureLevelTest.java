@@ -1,0 +1,106 @@
+package io.fencegate.sequencer.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.grant.Token;
+import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.sequencer.charter.UnfitNodeException;
+import io.fencegate.sequencer.counters.SequencerCounters;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Rules switch at a position of the log, and only there. */
+class FeatureLevelTest {
+    private static final long LEVEL_TIMER = 1L << 62;
+    private static final long HOLDER = 1;
+    private static final long GONE = 2;
+    private static final long LIVE = 3;
+    private static final long LAST = 4;
+
+    @Test
+    void aLevelIsProposedOnlyWhenAllSupportItAndHoldsOnlyOnceLogged() {
+        final ServiceRig rig = queued();
+        assertFalse(rig.timers.containsKey(LEVEL_TIMER + 2));
+
+        rig.counters.onFeatureLevelOfAll(2);
+        assertEquals(GONE, nextHolder(rig));
+        assertTrue(rig.timers.containsKey(LEVEL_TIMER + 2));
+        assertEquals(1, rig.counters.featureLevel());
+    }
+
+    @Test
+    void aWaiterWithoutASessionIsPassedOverAndKeepsItsPlace() {
+        final ServiceRig rig = queued();
+        rig.fire(LEVEL_TIMER + 2, 1000);
+        assertEquals(LIVE, nextHolder(rig));
+
+        rig.open(9, 1000);
+        rig.acquire(9, 1000, GONE, 1, 5000);
+        assertEquals(List.of("9: Queued client=2 place=1"), rig.takeSaid());
+        rig.release(LIVE, 1000, LIVE, 2, Token.of(0, 2));
+        assertEquals(
+                "9: Granted client=2 request=1 token=3 remaining=1000",
+                rig.takeSaid().get(1));
+    }
+
+    @Test
+    void theFirstWaiterGetsTheLeaseIfNoneHasASession() {
+        final ServiceRig rig = queued();
+        rig.fire(LEVEL_TIMER + 2, 1000);
+        rig.close(LIVE, 1000);
+        rig.close(LAST, 1000);
+
+        assertEquals(GONE, nextHolder(rig));
+    }
+
+    @Test
+    void aSnapshotKeepsTheLevel() {
+        final ServiceRig rig = queued();
+        rig.fire(LEVEL_TIMER + 2, 1000);
+        final ServiceRig restored = new ServiceRig().startFrom(rig.snapshot(), rig.logPosition());
+        List.of(HOLDER, LIVE, LAST).forEach(restored::knows);
+
+        assertEquals(LIVE, nextHolder(restored));
+    }
+
+    @Test
+    void aNodeStopsAtALevelThatItCannotApply() {
+        final int newer = FeatureLevel.SUPPORTED + 1;
+        final ServiceRig rig = queued();
+
+        final String message = assertThrows(UnfitNodeException.class, () -> rig.fire(LEVEL_TIMER + newer, 1000))
+                .getMessage();
+        assertTrue(message.contains("featureLevel=" + newer) && message.contains("upgrade this node"), message);
+    }
+
+    @Test
+    void theNewestWireVersionHasALevelAndTheInitialLevelKeepsVersion1() {
+        final FeatureLevel features = new FeatureLevel(new SequencerCounters());
+        assertEquals(1, features.wireVersion());
+        features.raise(FeatureLevel.SUPPORTED);
+        assertEquals(WireLimits.PROTOCOL_VERSION, features.wireVersion());
+    }
+
+    /** Each client has the session of its own number; that of the first waiter is closed. */
+    private static ServiceRig queued() {
+        final ServiceRig rig = new ServiceRig().start();
+        rig.term(0, 1000);
+        for (long client = HOLDER; client <= LAST; client++) {
+            rig.open(client, 1000);
+            rig.acquire(client, 1000, client, 1, 5000);
+        }
+        rig.close(GONE, 1000);
+        return rig;
+    }
+
+    private static long nextHolder(final ServiceRig rig) {
+        rig.release(HOLDER, 1000, HOLDER, 2, Token.of(0, 1));
+        rig.takeSaid();
+        rig.describe(HOLDER, 1000, HOLDER, 3);
+        return Long.parseLong(rig.takeSaid().get(0).replaceAll(".*holder=(\\d+).*", "$1"));
+    }
+}
