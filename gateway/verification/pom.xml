@@ -91,6 +91,11 @@
             <artifactId>javassist</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -1,0 +1,39 @@
+package io.fencegate.verification.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.app.Fencegate;
+import io.fencegate.app.cli.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** Runs what must succeed, and returns its output. */
+final class Programs {
+    private Programs() {}
+
+    static String run(final String... command) throws IOException, InterruptedException {
+        final Process process =
+                new ProcessBuilder(command).redirectErrorStream(true).start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output;
+    }
+
+    /** A command of this release, in this process. */
+    static String fencegate(final String input, final String... args) {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        final Terminal terminal = new Terminal(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                Map.of());
+        assertEquals(0, Fencegate.run(terminal, args), () -> List.of(args) + ": " + out + err);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+}

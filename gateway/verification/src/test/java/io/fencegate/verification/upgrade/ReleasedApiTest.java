@@ -1,0 +1,75 @@
+package io.fencegate.verification.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Programs that were written and compiled against the released classes still compile and link. */
+class ReleasedApiTest {
+    private static final File RELEASED = new File("released/api.jar");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void onlyAClassThatIsLeftOutOnPurposeIsIncompatible() throws IOException {
+        final String leftOut = "io.fencegate.client.error.WaitCancelledException";
+        final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.getClassPathEntries()
+                .addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+
+        final List<JApiClass> broken = new JarArchiveComparator(options)
+                        .compare(
+                                new JApiCmpArchive(RELEASED, "released"),
+                                new JApiCmpArchive(current(leftOut), "current"))
+                        .stream()
+                        .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
+                        .toList();
+
+        assertEquals(
+                List.of(leftOut),
+                broken.stream().map(JApiClass::getFullyQualifiedName).toList(),
+                () -> report(broken));
+    }
+
+    /** Today's version of each released class, whichever module it is in. */
+    private File current(final String leftOut) throws IOException {
+        final Path jar = directory.resolve("current.jar");
+        try (JarFile released = new JarFile(RELEASED);
+                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            for (final JarEntry entry : Collections.list(released.entries())) {
+                try (InputStream in = getClass().getResourceAsStream("/" + entry.getName())) {
+                    if (in != null && !entry.getName().equals(leftOut.replace('.', '/') + ".class")) {
+                        out.putNextEntry(new JarEntry(entry.getName()));
+                        in.transferTo(out);
+                    }
+                }
+            }
+        }
+        return jar.toFile();
+    }
+
+    private static String report(final List<JApiClass> broken) {
+        final Options options = Options.newDefault();
+        options.setOutputOnlyModifications(true);
+        return new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate();
+    }
+}
