@@ -38,7 +38,7 @@ final class Controls {
             Control.of(
                     "a write below the fence is accepted",
                     "S3",
-                    4,
+                    830,
                     300,
                     Patch.call(
                             FLOW,
@@ -96,7 +96,7 @@ final class Controls {
             Control.of(
                     "a checkpoint lets fences go that it does not tell",
                     "STATE",
-                    2280,
+                    3345,
                     300,
                     Patch.call(
                             "io.fencegate.journal.recovery.CheckpointOrder",
@@ -188,7 +188,7 @@ final class Controls {
             Control.of(
                     "a gateway forgets the floor that an operator told",
                     "S3",
-                    110,
+                    920,
                     300,
                     Patch.body(FENCES, "raiseFloor", "{ }")),
             Control.of(
