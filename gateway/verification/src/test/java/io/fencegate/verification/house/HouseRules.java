@@ -74,6 +74,7 @@ final class HouseRules {
     /** Methods of plain types that wait, or draw lots. */
     private static final Set<String> FICKLE = Set.of(
             "java.lang.Math.random",
+            "java.lang.StrictMath.random",
             "java.lang.Object.wait",
             "java.util.concurrent.TimeUnit.sleep",
             "java.util.concurrent.TimeUnit.timedJoin",
@@ -131,14 +132,16 @@ final class HouseRules {
                 for (final JavaAccess<?> access : subject.getAccessesFromSelf()) {
                     final String owner = access.getTargetOwner().getName();
                     final boolean system = owner.equals("java.lang.System") && !TIMELESS.contains(access.getName());
-                    if (system
-                            || owner.equals("java.lang.Math")
-                                    && access.getName().equals("random")) {
+                    if (system || isFickle(access)) {
                         events.add(SimpleConditionEvent.violated(subject, access.getDescription()));
                     }
                 }
             }
         };
+    }
+
+    private static boolean isFickle(final JavaAccess<?> access) {
+        return FICKLE.contains(access.getTargetOwner().getName() + "." + access.getName());
     }
 
     private static boolean plain(final JavaClass target, final String name) {

@@ -15,6 +15,7 @@ import io.fencegate.core.broken.DrawsLots;
 import io.fencegate.core.broken.NamesAPort;
 import io.fencegate.core.broken.ReadsTheClock;
 import io.fencegate.core.broken.StartsAThread;
+import io.fencegate.core.broken.WaitsAndShuffles;
 import io.fencegate.core.broken.inner.LooksBack;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,13 @@ class HouseTest {
         final EvaluationResult result = evaluate(HouseRules.purityOf("core"), broken);
         assertTrue(result.hasViolation());
         assertTrue(report(result).contains(broken.getSimpleName()), () -> report(result));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".wait(", ".sleep(", ".timedWait(", ".shuffle(", ".Math.random(", ".StrictMath.random("})
+    void blockingAndRandomMethodsAreNoticed(final String call) {
+        final String report = report(evaluate(HouseRules.purityOf("core"), WaitsAndShuffles.class));
+        assertTrue(report.contains(call), report);
     }
 
     @Test
