@@ -20,6 +20,21 @@ echo "user: $(getent passwd fencegate | cut -d: -f1,6)"
 stat -c '%U:%G %a %n' /var/lib/fencegate /etc/fencegate/seal.key /usr/lib/systemd/system/fencegate-gateway.service
 fencegate --help | head -n 1 | cut -c1-16
 fencegate gateway --print-config --config /etc/fencegate/fencegate.properties 2>/dev/null | grep -o '^seal.key.file=[^ ]*'
+# A stand-in for systemd with one node running, and a policy that protects the driver and the gateway.
+mkdir -p /run/systemd/system /tmp/mock
+cat >/tmp/mock/systemctl <<'MOCK'
+#!/bin/sh
+case $1 in
+    list-units) echo 'fencegate-sequencer@1.service loaded active running' ;;
+    daemon-reload) ;;
+    *) echo "systemctl $*" ;;
+esac
+MOCK
+printf '#!/bin/sh\ncase $1 in *@1.service) ;; *) exit 101 ;; esac\n' >/usr/sbin/policy-rc.d
+chmod +x /tmp/mock/systemctl /usr/sbin/policy-rc.d
+PATH=/tmp/mock:$PATH /var/lib/dpkg/info/fencegate.postinst configure 0.0.1 2>/dev/null
+PATH=/tmp/mock:$PATH /var/lib/dpkg/info/fencegate.prerm remove 2>/dev/null
+rmdir /run/systemd/system
 echo '# mine' >>/etc/fencegate/fencegate.properties
 dpkg -r fencegate >/dev/null
 echo "removed, kept: $(echo /etc/fencegate/*) $(echo /usr/lib/fencegate* /usr/bin/fencegate*)"

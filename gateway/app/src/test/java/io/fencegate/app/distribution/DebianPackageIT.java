@@ -78,6 +78,8 @@ class DebianPackageIT {
                         "root:root 644 /usr/lib/systemd/system/fencegate-gateway.service",
                         "Usage: fencegate",
                         "seal.key.file=/etc/fencegate/seal.key",
+                        "systemctl try-restart fencegate-sequencer@1.service",
+                        "systemctl stop fencegate-sequencer@1.service",
                         "removed, kept: /etc/fencegate/environment /etc/fencegate/fencegate.properties"
                                 + " /etc/fencegate/seal.key /usr/lib/fencegate* /usr/bin/fencegate*",
                         "# mine",
