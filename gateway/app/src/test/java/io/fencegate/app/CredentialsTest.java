@@ -80,7 +80,7 @@ class CredentialsTest {
         assertRefused(
                 "the operator has no credentials", "sequencer", "--set", sequencer, "--set", "sequencer.operator=bob");
         assertRefused("1 to 64 of", "sequencer", "--set", sequencer, "--set", "sequencer.operator=b ob");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
         assertRefused("chmod 600", "sequencer", "--set", sequencer);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         Files.writeString(file, "alice:in-the-clear\n");

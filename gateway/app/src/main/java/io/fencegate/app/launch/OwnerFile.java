@@ -2,41 +2,34 @@ package io.fencegate.app.launch;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.client.login.SecretFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A file with secrets, which only its owner may use.
+ * A file with secrets, which only its owner may change.
  *
  * <p>Any thread.
  */
 public final class OwnerFile {
-    private static final long LENGTH_MAX = 16L << 20;
+    static final int LENGTH_MAX = 16 << 20;
 
     private OwnerFile() {}
 
     /**
      * Reads a file of credentials.
      *
-     * @param file that only its owner may use
+     * @param file with a mode that {@link SecretFile} accepts
      * @return its text
      * @throws CommandException USAGE if it is missing, too long, cannot be read, or others may use it
      */
     public static String read(final Path file) {
         try {
-            if (!WholeFile.isOwnersOnly(file)) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        "others than its owner may use the credentials: file=" + file + "; mend it with: chmod 600 '"
-                                + file + "'");
-            }
-            if (Files.size(file) > LENGTH_MAX) {
-                throw new CommandException(ExitCode.USAGE, "the file is too long to hold credentials: file=" + file);
-            }
-            return Files.readString(file);
+            return SecretFile.read(file, "credentials", LENGTH_MAX);
+        } catch (final IllegalArgumentException refused) {
+            throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {
             throw new CommandException(
                     ExitCode.USAGE,

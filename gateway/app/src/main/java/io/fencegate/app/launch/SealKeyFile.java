@@ -4,10 +4,10 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.client.login.SecretFile;
 import io.fencegate.core.grant.SealKey;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The file of the seals' keys, readable by its owner only: a key a line, 32 hexadecimal digits each, the newest last. A
+ * The file of the seals' keys, a {@link SecretFile}: a key a line, 32 hexadecimal digits each, the newest last. A
  * line that ends with {@code retired} keeps a key that gateways take no more, and that a sequencer may need still to read
- * its own log.
+ * its own log. Lines that start with {@code #} are comments.
  *
  * <p>Any thread. A change replaces the whole file at once.
  */
@@ -82,8 +82,9 @@ public final class SealKeyFile {
      */
     public SealKey append() {
         final String digits = randomDigits();
-        replace(Stream.concat(entries().stream().map(Entry::text), Stream.of(digits))
-                .toList());
+        final List<String> lines = lines();
+        parse(lines);
+        replace(Stream.concat(lines.stream(), Stream.of(digits)).toList());
         return SealKey.parse(digits);
     }
 
@@ -94,7 +95,8 @@ public final class SealKeyFile {
      * @throws CommandException USAGE if the file has no such key, or no other one is left
      */
     public void retire(final long fingerprint) {
-        final List<Entry> entries = entries();
+        final List<String> lines = lines();
+        final List<Entry> entries = parse(lines);
         if (entries.stream().noneMatch(entry -> entry.key.fingerprint() == fingerprint)) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -106,10 +108,12 @@ public final class SealKeyFile {
                     "no key would be left: file=" + path + String.format(" fingerprint=%016x", fingerprint)
                             + "; add another one first with: fencegate keygen --append '" + path + "'");
         }
-        replace(entries.stream()
-                .map(entry -> entry.key.fingerprint() == fingerprint && !entry.isRetired
-                        ? entry.text + " " + RETIRED
-                        : entry.text)
+        final List<String> retiring = entries.stream()
+                .filter(entry -> entry.key.fingerprint() == fingerprint && !entry.isRetired)
+                .map(Entry::text)
+                .toList();
+        replace(lines.stream()
+                .map(line -> retiring.contains(line) ? line + " " + RETIRED : line)
                 .toList());
     }
 
@@ -142,14 +146,17 @@ public final class SealKeyFile {
     }
 
     private List<Entry> entries() {
+        return parse(lines());
+    }
+
+    private List<String> lines() {
         try {
-            if (!WholeFile.isOwnersOnly(path)) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        "others than its owner may use the key: file=" + path + "; mend it with: chmod 600 '" + path
-                                + "'");
-            }
-            return parse(Files.readAllLines(path));
+            return SecretFile.read(path, "key", OwnerFile.LENGTH_MAX)
+                    .lines()
+                    .map(String::strip)
+                    .toList();
+        } catch (final IllegalArgumentException refused) {
+            throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {
             throw new CommandException(
                     ExitCode.USAGE, "there is no such key: file=" + path + "; make one with: fencegate keygen FILE");
@@ -162,8 +169,8 @@ public final class SealKeyFile {
     private List<Entry> parse(final List<String> lines) {
         final List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            final String line = lines.get(i).strip();
-            if (!line.isEmpty()) {
+            final String line = lines.get(i);
+            if (isKey(line)) {
                 entries.add(entry(line, i + 1));
             }
         }
@@ -173,9 +180,14 @@ public final class SealKeyFile {
         if (entries.stream().allMatch(Entry::isRetired)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the file holds no key: file=" + path + " reason=" + entries.size() + " retired, and no other one");
+                    "the file holds no key: file=" + path + " reason="
+                            + (entries.isEmpty() ? "it is empty" : entries.size() + " retired, and no other one"));
         }
         return entries;
+    }
+
+    private static boolean isKey(final String line) {
+        return !line.isEmpty() && !line.startsWith("#");
     }
 
     /** Whatever is wrong with a line, no digit of it is shown. */

@@ -27,11 +27,6 @@ final class WholeFile {
 
     private WholeFile() {}
 
-    /** Whether nobody but its owner may use a file. @throws IOException if that cannot be looked up */
-    static boolean isOwnersOnly(final Path file) throws IOException {
-        return OWNER_ONLY.containsAll(Files.getPosixFilePermissions(file));
-    }
-
     /**
      * Writes a new file.
      *
@@ -51,7 +46,7 @@ final class WholeFile {
 
     /**
      * Writes a file anew. Whoever reads it meanwhile sees the old one or the new one, and who could read the old one can read
-     * the new one: it has the same owner, and stands where a link to it leads.
+     * the new one: it has the same owner and mode, and stands where a link to it leads.
      *
      * @param file that may exist
      * @param text that it shall hold
@@ -63,6 +58,11 @@ final class WholeFile {
         final Path fresh = write(real, text);
         try {
             if (exists) {
+                final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(real);
+                if (mode.contains(PosixFilePermission.GROUP_READ)) {
+                    Files.setAttribute(fresh, "posix:group", Files.getAttribute(real, "posix:group"));
+                }
+                Files.setPosixFilePermissions(fresh, mode);
                 Files.setOwner(fresh, Files.getOwner(real));
             }
             Files.move(fresh, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -45,7 +45,7 @@ class CredentialFileTest {
         Files.delete(path);
         assertSaid(file, "goes on with the credentials that it has: there is no such file");
         Files.writeString(path, good);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-r-----"));
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw----"));
         assertSaid(file, "goes on with the credentials that it has: others than its owner");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         assertSaid(file, "");

@@ -104,12 +104,27 @@ class SealKeyFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rw-r-----", "rw----r--", "rwx------", "rw--w----"})
+    @ValueSource(strings = {"rw-rw----", "rw----r--", "rwx------", "rw--w----"})
     void othersThanItsOwnerMayNotUseIt(final String permissions) throws IOException {
         final SealKeyFile file = write(ONE);
         Files.setPosixFilePermissions(directory.resolve("key"), PosixFilePermissions.fromString(permissions));
         final CommandException refused = assertThrows(CommandException.class, file::live);
         assertTrue(refused.getMessage().contains("chmod 600"), refused.getMessage());
+    }
+
+    @Test
+    void rotationKeepsGroupAccessAndComments() throws IOException {
+        final SealKeyFile file = write("\ufeff# first key\r\n" + ONE + "\r\n");
+        final Path path =
+                Files.setPosixFilePermissions(directory.resolve("key"), PosixFilePermissions.fromString("r--r-----"));
+        file.append();
+        file.retire(SealKey.parse(ONE).fingerprint());
+
+        assertEquals("r--r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
+        assertEquals(
+                List.of("# first key", ONE + " retired"),
+                Files.readAllLines(path).subList(0, 2));
+        assertEquals(1, file.live().size());
     }
 
     @Test
