@@ -7,6 +7,8 @@ import io.fencegate.journal.queue.QueueRecordSource;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.queue.SegmentSearch;
 import io.fencegate.journal.recovery.Checkpoint;
+import io.fencegate.journal.recovery.CheckpointOrder;
+import io.fencegate.journal.recovery.CheckpointSteps;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.HistoryBegin;
@@ -31,7 +33,16 @@ import java.util.concurrent.TimeUnit;
  * <p>Any thread, one call at a time.
  */
 public final class JournalRetention {
+    private static final CheckpointSteps IN_MEMORY = new CheckpointSteps() {
+        @Override
+        public void put(final long fenceLog, final Checkpoint checkpoint, final FenceLedger ledger) {}
+
+        @Override
+        public void removeBelow(final long fenceLog) {}
+    };
+
     private final JournalDirectory directory;
+    private final boolean isDryRun;
 
     /**
      * Names the journal; touches nothing.
@@ -39,7 +50,23 @@ public final class JournalRetention {
      * @param directory of the journal
      */
     public JournalRetention(final Path directory) {
+        this(directory, false);
+    }
+
+    private JournalRetention(final Path directory, final boolean isDryRun) {
         this.directory = new JournalDirectory(directory);
+        this.isDryRun = isDryRun;
+    }
+
+    /**
+     * A retention that changes no file. Its methods return what they would remove after {@link JournalCheckpoint#write};
+     * they do not check that history for damage.
+     *
+     * @param directory of the journal
+     * @return the retention
+     */
+    public static JournalRetention dryRun(final Path directory) {
+        return new JournalRetention(directory, true);
     }
 
     /**
@@ -91,7 +118,7 @@ public final class JournalRetention {
             WriterLock.checkNotStarting(directory);
             final List<Long> trimmed = directory.trimmed();
             try {
-                return remove(position);
+                return isDryRun ? preview(position) : remove(position);
             } catch (final JournalCorruptException | UncheckedIOException e) {
                 WriterLock.checkNotStarting(directory);
                 // Another process may have removed what was being read here.
@@ -218,31 +245,69 @@ public final class JournalRetention {
     private Removed remove(final long position) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 TrimmedHistory before = TrimmedHistory.open(directory)) {
-            final Checkpoint checkpoint = fenceLog.checkpoint();
-            final Checkpoint begin = new SegmentSearch(directory, fenceLog.journalId(), before.checkpoint())
-                    .before(Math.min(position, checkpoint.position() + 1));
-            final List<Stored> older =
-                    stored().stream().filter(stored -> stored.isBefore(begin)).toList();
+            final Checkpoint begin = beginAt(position, fenceLog.journalId(), before, fenceLog.checkpoint());
+            final List<Stored> older = storedBefore(begin);
             if (older.isEmpty()) {
                 return new Removed(before.checkpoint().position() + 1, 0, 0);
             }
-            final Set<Long> lasting = lastingSegments(fenceLog);
-            final List<Stored> removed = older.stream()
-                    .filter(stored -> !lasting.contains(SegmentLocator.key(stored.generation(), stored.segment())))
-                    .toList();
+            final List<Stored> removed = without(older, lastingSegments(fenceLog));
             if (begin.position() > before.checkpoint().position()) {
                 write(fenceLog.journalId(), before, begin);
             }
             // The checkpoint that tells what must stay may be another process's, and not be on disk yet.
             JournalDirectory.sync(directory.root());
             delete(removed);
-            return new Removed(
-                    begin.position() + 1,
-                    removed.size(),
-                    removed.stream().mapToLong(Stored::bytes).sum());
+            return summary(begin, removed);
         } catch (final IOException e) {
             throw new UncheckedIOException("history cannot be removed: directory=" + directory.root(), e);
         }
+    }
+
+    private Removed preview(final long position) {
+        try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
+                TrimmedHistory before = TrimmedHistory.open(directory);
+                QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
+                FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+            final Checkpoint checkpoint = CheckpointOrder.advance(
+                    fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), ledger, IN_MEMORY);
+            final Set<Long> lasting =
+                    checkpoint.equals(fenceLog.checkpoint()) ? lastingSegments(fenceLog) : lastingSegments(ledger);
+            final Checkpoint begin = beginAt(position, fenceLog.journalId(), before, checkpoint);
+            final List<Stored> older = storedBefore(begin);
+            return summary(older.isEmpty() ? before.checkpoint() : begin, without(older, lasting));
+        }
+    }
+
+    private Checkpoint beginAt(
+            final long position, final long journalId, final TrimmedHistory before, final Checkpoint checkpoint) {
+        return new SegmentSearch(directory, journalId, before.checkpoint())
+                .before(Math.min(position, checkpoint.position() + 1));
+    }
+
+    private List<Stored> storedBefore(final Checkpoint begin) {
+        return stored().stream().filter(stored -> stored.isBefore(begin)).toList();
+    }
+
+    private static List<Stored> without(final List<Stored> older, final Set<Long> lasting) {
+        return older.stream()
+                .filter(stored -> !lasting.contains(SegmentLocator.key(stored.generation(), stored.segment())))
+                .toList();
+    }
+
+    private static Removed summary(final Checkpoint begin, final List<Stored> removed) {
+        return new Removed(
+                begin.position() + 1,
+                removed.size(),
+                removed.stream().mapToLong(Stored::bytes).sum());
+    }
+
+    private static Set<Long> lastingSegments(final FenceLedger ledger) {
+        final Set<Long> segments = new HashSet<>();
+        final FenceState resource = new FenceState();
+        for (int handle = 0; handle < ledger.size(); handle++) {
+            segments.add(segmentOf(ledger.read(handle, resource)));
+        }
+        return segments;
     }
 
     private void write(final long journalId, final TrimmedHistory before, final Checkpoint begin) {

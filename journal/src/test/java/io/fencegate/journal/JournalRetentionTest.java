@@ -23,6 +23,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -389,6 +390,30 @@ class JournalRetentionTest {
             assertThrows(
                     JournalTrimmedException.class,
                     () -> Replay.of(temporary).after(late.mark()).open());
+        }
+    }
+
+    @Test
+    void aDryRunPredictsTheRemovalAndChangesNothing() throws IOException {
+        try (Journal journal = filled()) {
+            fill(journal, 8);
+        }
+        final List<String> files = listing();
+        final JournalRetention.Removed predicted =
+                JournalRetention.dryRun(temporary).keepLast(0, Long.MAX_VALUE);
+        assertEquals(files, listing());
+        assertEquals(6, predicted.segments());
+
+        JournalCheckpoint.write(temporary, 0);
+        assertEquals(predicted, JournalRetention.dryRun(temporary).keepLast(0, Long.MAX_VALUE));
+        assertEquals(predicted, new JournalRetention(temporary).keepLast(0, Long.MAX_VALUE));
+    }
+
+    private List<String> listing() throws IOException {
+        try (Stream<Path> files = Files.walk(temporary)) {
+            return files.map(file -> file + " " + file.toFile().lastModified())
+                    .sorted()
+                    .toList();
         }
     }
 }

@@ -1,7 +1,11 @@
 package io.fencegate.app;
 
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.ValueSyntax;
+import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -25,6 +29,12 @@ public abstract class Program implements Callable<Integer> {
             description = "Show this help.")
     private boolean help;
 
+    @Option(
+            names = {"-V", "--version"},
+            versionHelp = true,
+            description = "Show the version.")
+    private boolean showVersion;
+
     /** A program that was not run. */
     protected Program() {}
 
@@ -44,7 +54,11 @@ public abstract class Program implements Callable<Integer> {
     protected static int run(final Supplier<CommandLine> commands, final Terminal terminal, final String... args) {
         final Failures failures = new Failures(terminal);
         try {
-            return commands.get()
+            NativeDirectory.choose(terminal.environment());
+            final CommandLine commandLine = commands.get();
+            commandLine.getCommandSpec().versionProvider(() -> new String[] {"fencegate " + version()});
+            return commandLine
+                    .registerConverter(Path.class, Program::path)
                     .setExpandAtFiles(false)
                     .setOut(terminal.outWriter())
                     .setErr(terminal.errWriter())
@@ -53,6 +67,18 @@ public abstract class Program implements Callable<Integer> {
                     .execute(args);
         } catch (final Throwable impossible) {
             return failures.report(impossible, false);
+        }
+    }
+
+    private static String version() {
+        return Objects.requireNonNullElse(Program.class.getPackage().getImplementationVersion(), "(not packaged)");
+    }
+
+    private static Path path(final String text) {
+        try {
+            return ValueSyntax.path(text);
+        } catch (final IllegalArgumentException wrong) {
+            throw new CommandLine.TypeConversionException(text + ": " + wrong.getMessage());
         }
     }
 }

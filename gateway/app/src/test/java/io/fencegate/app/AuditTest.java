@@ -74,12 +74,32 @@ class AuditTest implements RecoveryHandler {
     }
 
     @Test
+    void csvHoldsNoFormulas() {
+        final List<String> names = List.of("=1+1", "+1", "-1", "@A1", " =1", "'a", "=SUM(1,2)");
+        try (Journal journal = open()) {
+            names.forEach(name -> raise(journal, names.indexOf(name) + 1, name));
+        }
+        final String csv = audit(0, "--format", "csv").out();
+        for (final String name : names) {
+            assertTrue(csv.contains(name.contains(",") ? ",\"'" + name + "\"," : ",'" + name + ","), csv);
+        }
+        assertTrue(audit(0, "--json").out().contains("\"resource\":\"=1+1\""));
+    }
+
+    @Test
+    void retainRefusesMonths() {
+        final InProcess retain = InProcess.run("journal", "retain", directory.toString(), "--older-than", "1M");
+        assertEquals(2, retain.exitCode());
+        assertTrue(retain.err().contains("ambiguous"), retain.err());
+    }
+
+    @Test
     void printsWhatIsAskedFor() {
         assertEquals(
                 List.of(
-                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted",
-                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,",
-                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2"),
+                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText",
+                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,",
+                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7"),
                 audit(0, "--format", "csv", "--from", "3", "--to", "4")
                         .out()
                         .lines()
@@ -88,7 +108,8 @@ class AuditTest implements RecoveryHandler {
                 List.of(
                         "{\"position\":4,\"generation\":1,\"time\":\"2027-01-15T08:00:00.000120Z\",\"kind\":\"requestRefused\","
                                 + "\"resource\":\"one, \\\"two\\\"\",\"token\":6,\"term\":0,\"serial\":6,\"sequence\":3,"
-                                + "\"verdict\":\"STALE_TOKEN\",\"clientId\":\"00000000000000ab\",\"fenceToken\":7,\"omitted\":2}"),
+                                + "\"verdict\":\"STALE_TOKEN\",\"clientId\":\"00000000000000ab\",\"fenceToken\":7,\"omitted\":2,"
+                                + "\"tokenText\":\"6\",\"fenceTokenText\":\"7\"}"),
                 audit(0, "--json", "--incidents", "--resource", "one, \"two\"")
                         .out()
                         .lines()

@@ -284,6 +284,35 @@ class UsageTest {
     }
 
     @Test
+    void printedConfigurationLoadsAgain() throws Exception {
+        final String printed = InProcess.run(
+                        "sequencer",
+                        "--print-config",
+                        "--set",
+                        "sequencer.members=[::1]:9000",
+                        "--set",
+                        "journal.directory='/srv/a # b\\c'")
+                .out();
+        final Path file = Files.writeString(directory.resolve("printed"), printed);
+        final InProcess loaded = InProcess.run("sequencer", "--print-config", "--config", file.toString());
+
+        assertEquals(0, loaded.exitCode(), loaded.err());
+        assertTrue(printed.contains("journal.directory=\"/srv/a # b\\\\c\""), printed);
+        final String origin = " # (default|profile|--set|file|system).*";
+        assertEquals(printed.replaceAll(origin, ""), loaded.out().replaceAll(origin, ""));
+    }
+
+    @Test
+    void aNativeLibraryThatCannotLoadNamesTheRemedy() {
+        final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        final Throwable failure =
+                new IllegalStateException("POSIX implementation missing " + new UnsatisfiedLinkError());
+
+        assertEquals(2, new Failures(InProcess.unread(err)).report(failure, false));
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("not mounted noexec"));
+    }
+
+    @Test
     void atSignsInArgumentsAreNoFiles() {
         assertSentence(InProcess.run("release", "@/etc/hostname"));
     }

@@ -29,7 +29,11 @@ enum Column {
     /** Length of the payload in bytes. */
     LENGTH("length", 6, true),
     /** Refusals before this one that were not journaled. */
-    OMITTED("omitted", 7, true);
+    OMITTED("omitted", 7, true),
+    /** The token as a string, for readers that round large numbers. */
+    TOKEN_TEXT("tokenText", 0, false),
+    /** The fence as a string. */
+    FENCE_TOKEN_TEXT("fenceTokenText", 0, false);
 
     private final String word;
     private final int width;
@@ -54,5 +58,10 @@ enum Column {
     /** Whether JSON has it without quotes. */
     boolean isNumber() {
         return isNumber;
+    }
+
+    /** Whether it holds digits that must not be read as a number. */
+    boolean isExact() {
+        return this == TOKEN_TEXT || this == FENCE_TOKEN_TEXT;
     }
 }

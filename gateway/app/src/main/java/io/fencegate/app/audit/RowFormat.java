@@ -66,22 +66,32 @@ enum RowFormat {
     CSV {
         @Override
         void cell(final StringBuilder row, final Column column, final String text) {
-            if (column.width() == 0) {
+            if (column.width() == 0 && !column.isExact()) {
                 return;
             }
             if (column != Column.POSITION) {
                 row.append(',');
             }
+            final String mark = needsTextMark(column, text) ? "'" : "";
             if (column.isNumber() || isPlain(text)) {
-                row.append(text);
+                row.append(mark).append(text);
             } else {
-                row.append('"').append(text.replace("\"", "\"\"")).append('"');
+                row.append('"').append(mark).append(text.replace("\"", "\"\"")).append('"');
             }
         }
 
         @Override
         void end(final StringBuilder row) {
             row.append('\n');
+        }
+
+        /** Whether a spreadsheet would evaluate or round the cell. A leading mark is doubled, so that it can be undone. */
+        private boolean needsTextMark(final Column column, final String text) {
+            if (column.isNumber() || text.isBlank()) {
+                return false;
+            }
+            final char first = text.stripLeading().charAt(0);
+            return column.isExact() ? Character.isDigit(first) : "=+-@'".indexOf(first) >= 0;
         }
 
         private boolean isPlain(final String text) {

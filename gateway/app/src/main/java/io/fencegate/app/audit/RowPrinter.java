@@ -40,24 +40,28 @@ final class RowPrinter {
         final RecordView.Kind kind = record.kind();
         final boolean hasClient = kind == RecordView.Kind.FENCE_RAISED || kind == RecordView.Kind.REQUEST_REFUSED;
         final boolean hasToken = record.token() != 0;
+        final String token = number(record.token());
+        final String fenceToken = number(record.fenceToken());
         cell(Column.POSITION, Long.toString(record.position()));
         cell(Column.GENERATION, Long.toString(record.generation()));
         cell(Column.TIME, time(record.timestampNs()));
         cell(Column.KIND, word(kind));
         cell(Column.RESOURCE, resource);
-        cell(Column.TOKEN, number(record.token()));
+        cell(Column.TOKEN, token);
         cell(Column.TERM, hasToken ? Long.toString(Token.term(record.token())) : "");
         cell(Column.SERIAL, hasToken ? Long.toString(Token.serial(record.token())) : "");
         cell(Column.SEQUENCE, number(record.sequence()));
         cell(Column.VERDICT, verdict(record));
         cell(Column.CLIENT_ID, hasClient ? HEX.toHexDigits(record.clientId()) : "");
-        cell(Column.FENCE_TOKEN, number(record.fenceToken()));
+        cell(Column.FENCE_TOKEN, fenceToken);
         cell(
                 Column.LENGTH,
                 kind == RecordView.Kind.WRITE_ACCEPTED
                         ? Integer.toString(record.bytes().capacity())
                         : "");
         cell(Column.OMITTED, number(record.omitted()));
+        cell(Column.TOKEN_TEXT, token);
+        cell(Column.FENCE_TOKEN_TEXT, fenceToken);
         format.end(rows);
         if (rows.length() >= ROWS_LENGTH) {
             flush();

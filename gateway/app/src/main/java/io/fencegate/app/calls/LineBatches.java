@@ -21,6 +21,7 @@ final class LineBatches implements Iterator<DirectBuffer> {
 
     private final InputStream in;
     private final int lengthMax;
+    private final boolean keepsCr;
     private final byte[] bytes;
     private final UnsafeBuffer line = new UnsafeBuffer();
     private int start;
@@ -30,7 +31,8 @@ final class LineBatches implements Iterator<DirectBuffer> {
     private int linesLeft;
     private boolean isInputOver;
 
-    LineBatches(final InputStream in, final int lengthMax) {
+    LineBatches(final InputStream in, final int lengthMax, final boolean keepsCr) {
+        this.keepsCr = keepsCr;
         this.in = in;
         this.lengthMax = lengthMax;
         bytes = new byte[lengthMax + READ_LENGTH];
@@ -47,7 +49,13 @@ final class LineBatches implements Iterator<DirectBuffer> {
 
     /** Whether the next line is longer than the limit. */
     boolean isLineTooLong() {
-        return scanned - start > lengthMax;
+        return length() > lengthMax;
+    }
+
+    /** Length of the next line so far, without a carriage return that a line feed follows or may yet follow. */
+    private int length() {
+        final boolean endsWithCr = !keepsCr && scanned > start && bytes[scanned - 1] == '\r';
+        return scanned - start - (endsWithCr && (scanned < limit || !isInputOver) ? 1 : 0);
     }
 
     @Override
@@ -60,7 +68,7 @@ final class LineBatches implements Iterator<DirectBuffer> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        line.wrap(bytes, start, end - start);
+        line.wrap(bytes, start, length());
         linesLeft--;
         start = Math.min(end + 1, limit);
         scanned = start;

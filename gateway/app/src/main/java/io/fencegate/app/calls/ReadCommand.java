@@ -104,7 +104,8 @@ public final class ReadCommand extends CallCommand {
         } catch (final NumberFormatException noNumber) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "no such place: --from " + from + "; give a position, like 120, or a write, like 7/5:1");
+                    "no such place: --from " + from
+                            + "; give a position of 1 or more, like 120, or a write, like 7/5:1");
         }
     }
 

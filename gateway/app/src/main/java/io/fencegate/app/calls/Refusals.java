@@ -105,7 +105,7 @@ final class Refusals {
                                         .put("verdict", Verdict.STALE_TOKEN.name())
                                         .put("resource", stale.resource()),
                                 stale.ourToken())
-                        .put("fenceToken", stale.fenceToken())
+                        .putExact("fenceToken", stale.fenceToken())
                         .put("fenceClientId", Shapes.clientId(stale.fenceClientId())));
     }
 
@@ -170,7 +170,7 @@ final class Refusals {
             more = "; wait for it with --wait";
         }
         if (refused.currentToken() != 0) {
-            details.put("currentToken", refused.currentToken());
+            details.putExact("currentToken", refused.currentToken());
         }
         return new CommandException(ExitCode.REFUSED, meaning + ": " + facts(refused) + more, details);
     }
@@ -249,7 +249,7 @@ final class Refusals {
                                 doubt.token())
                         .put("sequenceFirst", doubt.sequenceFirst())
                         .put("sequenceLast", doubt.sequenceLast())
-                        .put("fenceToken", doubt.fenceToken()));
+                        .putExact("fenceToken", doubt.fenceToken()));
     }
 
     private static CommandException violation(

@@ -55,7 +55,7 @@ public final class RevokeCommand extends CallCommand {
         final JsonObject json = new JsonObject()
                 .put("verdict", "REVOKED")
                 .put("resource", name)
-                .put("revokedToken", revocation.revokedToken())
+                .putExact("revokedToken", revocation.revokedToken())
                 .put("revokedClientId", Shapes.clientId(revocation.revokedHolder()));
         Shapes.putToken(json, revocation.grant().token()).put("ticket", Ticket.format(revocation.grant()));
         final String revoked = "REVOKED resource=" + name + " token=" + Shapes.token(revocation.revokedToken())
@@ -64,7 +64,7 @@ public final class RevokeCommand extends CallCommand {
         if (hasGateway()) {
             final long fencedBy = fence(client, revocation);
             print(
-                    json.put("fenced", true).put("fenceToken", fencedBy),
+                    json.put("fenced", true).putExact("fenceToken", fencedBy),
                     revoked + System.lineSeparator() + "FENCED resource=" + name + " by token=" + Shapes.token(fencedBy)
                             + ": no older token is accepted any more");
         } else {
@@ -93,8 +93,8 @@ public final class RevokeCommand extends CallCommand {
                     new JsonObject()
                             .put("verdict", "REVOKED")
                             .put("resource", name)
-                            .put("revokedToken", revocation.revokedToken())
-                            .put("token", revocation.grant().token())
+                            .putExact("revokedToken", revocation.revokedToken())
+                            .putExact("token", revocation.grant().token())
                             .put("ticket", Ticket.format(revocation.grant()))
                             .put("fenced", false));
         }

@@ -55,6 +55,9 @@ public final class WriteCommand extends CallCommand {
             description = "Write the bytes of this file as one record;" + " may be repeated.")
     private List<Path> files = List.of();
 
+    @Option(names = "--keep-cr", description = "Keep the carriage return of a CRLF line end as part of the record.")
+    private boolean keepsCr;
+
     private Grant grant;
     private int payloadLengthMax;
 
@@ -131,7 +134,7 @@ public final class WriteCommand extends CallCommand {
     }
 
     private void writeLines(final FencedWriter writer, final ReceiptPrinter receipts) throws IOException {
-        final LineBatches lines = new LineBatches(terminal().in(), payloadLengthMax);
+        final LineBatches lines = new LineBatches(terminal().in(), payloadLengthMax, keepsCr);
         while (lines.nextBatch()) {
             try {
                 writer.writeAll(lines, receipts);

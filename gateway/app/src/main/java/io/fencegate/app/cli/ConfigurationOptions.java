@@ -7,6 +7,7 @@ import io.fencegate.app.config.Contradictions;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
+import io.fencegate.app.config.ValueSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,7 +99,15 @@ public final class ConfigurationOptions {
         sources.add(Source.systemProperties(System.getProperties()));
         sources.add(Source.texts("--set", settings));
         sources.add(new Source("flag", flags));
-        return checked(sources);
+        NativeDirectory.choose(terminal.environment(), directory(terminal));
+        final Configuration configuration = checked(sources);
+        for (final Setting<?> setting : configuration.settings()) {
+            if (ValueSyntax.isLiteralPath(setting.name(), configuration.text(setting))) {
+                terminal.say(setting.name() + " is taken literally, because a path of exactly that name exists: "
+                        + Path.of(configuration.text(setting)).toAbsolutePath());
+            }
+        }
+        return configuration;
     }
 
     private static Configuration checked(final List<Source> sources) {
@@ -140,7 +149,12 @@ public final class ConfigurationOptions {
                         .put("help", setting.help())
                         .toString());
             } else {
-                terminal.print(String.format("%-44s # %s; %s", setting.name() + "=" + text, origin, setting.help()));
+                // Loaded from a file, the default number of nodes could contradict the list of members.
+                final boolean isUnused = setting == Settings.SEQUENCER_NODES
+                        && origin.equals(Configuration.DEFAULT_ORIGIN)
+                        && !configuration.get(Settings.SEQUENCER_MEMBERS).isEmpty();
+                final String line = (isUnused ? "# " : "") + setting.name() + "=" + ValueSyntax.format(text);
+                terminal.print(String.format("%-44s # %s; %s", line, origin, setting.help()));
             }
         }
         terminal.say("left to Aeron: " + (configuration.settings().size() - shown.size())

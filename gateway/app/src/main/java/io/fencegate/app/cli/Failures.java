@@ -3,6 +3,8 @@ package io.fencegate.app.cli;
 import io.fencegate.app.config.ConfigurationException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -17,6 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String JSON_OPTION = "--json";
+    private static final int CAUSES_MAX = 4;
 
     private final Terminal terminal;
 
@@ -34,7 +37,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         final String command = wrong.getCommandLine().getCommandSpec().qualifiedName(" ");
         return report(
                 ExitCode.USAGE,
-                sentence(wrong.getMessage()) + suggestion(wrong) + "; see: " + command + " --help",
+                withRange(sentence(wrong.getMessage())) + suggestion(wrong) + "; see: " + command + " --help",
                 null,
                 wantsJson(Arrays.asList(args)));
     }
@@ -63,6 +66,17 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         if (failure instanceof ConfigurationException wrong) {
             return report(ExitCode.USAGE, wrong.getMessage(), null, json);
         }
+        // Chronicle keeps only the text of the error.
+        if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .anyMatch(cause -> cause.toString().contains(UnsatisfiedLinkError.class.getName()))) {
+            return report(
+                    ExitCode.USAGE,
+                    "cannot load a native library: reason="
+                            + String.valueOf(failure).lines().findFirst().orElse("") + "; " + NativeDirectory.REMEDY,
+                    null,
+                    json);
+        }
         return report(
                 ExitCode.IMPOSSIBLE,
                 "stopped by what should not happen: " + describe(failure) + at(failure)
@@ -80,7 +94,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     public static String describe(final Throwable failure) {
         final StringBuilder text = new StringBuilder();
         int depth = 0;
-        for (Throwable cause = failure; cause != null && depth < 4; cause = cause.getCause(), depth++) {
+        for (Throwable cause = failure; cause != null && depth < CAUSES_MAX; cause = cause.getCause(), depth++) {
             text.append(depth == 0 ? "" : ", caused by ")
                     .append(cause.getClass().getSimpleName());
             if (cause.getMessage() != null) {
@@ -125,6 +139,12 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     private static String at(final Throwable failure) {
         final StackTraceElement[] trace = failure.getStackTrace();
         return trace.length == 0 ? "" : " at=" + trace[0];
+    }
+
+    /** Picocli names the Java type that a number does not fit. */
+    private static String withRange(final String message) {
+        return message.replace("is not an int", "is not a whole number up to " + Integer.MAX_VALUE)
+                .replace("is not a long", "is not a whole number up to " + Long.MAX_VALUE);
     }
 
     private static String suggestion(final ParameterException wrong) {

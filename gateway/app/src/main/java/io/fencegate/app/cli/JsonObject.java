@@ -38,6 +38,18 @@ public final class JsonObject {
     }
 
     /**
+     * Puts a whole number, and the same digits as a string in the field {@code name + "Text"}, for readers that round
+     * numbers above 2^53.
+     *
+     * @param name of the numeric field
+     * @param value any
+     * @return this
+     */
+    public JsonObject putExact(final String name, final long value) {
+        return put(name, value).put(name + "Text", Long.toString(value));
+    }
+
+    /**
      * Puts a number with a fraction.
      *
      * @param name of the field

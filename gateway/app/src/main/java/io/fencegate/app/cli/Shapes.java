@@ -35,7 +35,7 @@ public final class Shapes {
      * @return the object
      */
     public static JsonObject putToken(final JsonObject object, final long token) {
-        return object.put("token", token).put("term", Token.term(token)).put("serial", Token.serial(token));
+        return object.putExact("token", token).put("term", Token.term(token)).put("serial", Token.serial(token));
     }
 
     /**
@@ -91,7 +91,9 @@ public final class Shapes {
 
     private static CommandException noToken(final String text, final IllegalArgumentException cause) {
         final CommandException refusal = new CommandException(
-                ExitCode.USAGE, "no such token: " + text + "; give it as a number, or as term/serial, like 7/5");
+                ExitCode.USAGE,
+                "no such token: " + text + "; give it as a number, or as term/serial, like 7/5, with a term from 0 to "
+                        + Token.term(Long.MAX_VALUE) + " and a serial from 1 to " + Token.serial(Long.MAX_VALUE));
         refusal.initCause(cause);
         return refusal;
     }

@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
  * <p>Pure functions; any thread.
  */
 public final class Readers {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,18})(ms|s|m|h|d)");
-    private static final Pattern ENDPOINT = Pattern.compile("[^|?,=\\s]+:(\\d{1,5})");
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,18})([kmg]?)");
+    private static final Pattern MONTHS_OR_MINUTES = Pattern.compile("[^Tt]*\\d\\h*M(?![A-Za-z]).*");
+    private static final Pattern ENDPOINT = Pattern.compile("(?:\\[[^|?,=\\s]+]|[^|?,=:\\[\\s]+):(\\d{1,5})");
 
     private static final String CHANNEL_EXPECTED =
             "expected a channel like aeron:ipc or aeron:udp?endpoint=host:port|control=host:port";
@@ -56,7 +55,7 @@ public final class Readers {
     }
 
     /**
-     * A size in bytes: {@code 512}, {@code 64k}, {@code 16m}, {@code 1g}.
+     * A size in bytes: {@code 512}, {@code 64k}, {@code 16m}, {@code 1GB}, {@code 1.5 GiB}; all units are powers of 1024.
      *
      * @param min lowest value
      * @param max highest value
@@ -66,26 +65,12 @@ public final class Readers {
         return text -> {
             final String expected =
                     "expected a size like 64k, 16m or 1g, from " + formatSize(min) + " to " + formatSize(max);
-            final Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
-            if (!matcher.matches()) {
-                throw new IllegalArgumentException(expected);
-            }
-            final int shift = switch (matcher.group(2)) {
-                case "k" -> 10;
-                case "m" -> 20;
-                case "g" -> 30;
-                default -> 0;
-            };
-            final long count = Long.parseLong(matcher.group(1));
-            if (count > Long.MAX_VALUE >> shift) {
-                throw new IllegalArgumentException(expected);
-            }
-            return within(count << shift, min, max, expected);
+            return within(Quantities.bytes(text), min, max, expected);
         };
     }
 
     /**
-     * A duration, read as milliseconds: {@code 50ms}, {@code 30s}, {@code 10m}, {@code 24h}, {@code 7d}.
+     * A duration, read as milliseconds: {@code 50ms}, {@code 30s}, {@code 10 min}, {@code 1h30m}, {@code 2w}, {@code PT30S}.
      *
      * @param minMs lowest value in milliseconds
      * @param maxMs highest value in milliseconds
@@ -95,22 +80,24 @@ public final class Readers {
         return text -> {
             final String expected = "expected a duration like 50ms, 30s, 10m, 24h or 7d, from " + formatMs(minMs)
                     + " to " + formatMs(maxMs);
-            final Matcher matcher = DURATION.matcher(text.toLowerCase(Locale.ROOT));
-            if (!matcher.matches()) {
-                throw new IllegalArgumentException(expected);
+            return within(Quantities.milliseconds(text), minMs, maxMs, expected);
+        };
+    }
+
+    /**
+     * The age at which data is deleted: a duration in which {@code M} is refused, because it may mean months.
+     *
+     * @param minMs lowest value in milliseconds
+     * @param maxMs highest value in milliseconds
+     * @return its reader
+     */
+    public static SettingReader<Long> retentionMs(final long minMs, final long maxMs) {
+        return text -> {
+            if (MONTHS_OR_MINUTES.matcher(text).matches()) {
+                throw new IllegalArgumentException(
+                        "M is ambiguous; write months in days, as 30d, and minutes as 30min");
             }
-            final long unitMs = switch (matcher.group(2)) {
-                case "s" -> 1_000L;
-                case "m" -> 60_000L;
-                case "h" -> 3_600_000L;
-                case "d" -> 86_400_000L;
-                default -> 1L;
-            };
-            final long count = Long.parseLong(matcher.group(1));
-            if (count > Long.MAX_VALUE / unitMs) {
-                throw new IllegalArgumentException(expected);
-            }
-            return within(count * unitMs, minMs, maxMs, expected);
+            return durationMs(minMs, maxMs).read(text);
         };
     }
 
@@ -126,7 +113,7 @@ public final class Readers {
             final List<String> names = new ArrayList<>();
             for (final E value : type.getEnumConstants()) {
                 final String name = value.name().toLowerCase(Locale.ROOT).replace('_', '-');
-                if (name.equals(text)) {
+                if (name.equalsIgnoreCase(text.replace('_', '-'))) {
                     return value;
                 }
                 names.add(name);
@@ -141,9 +128,9 @@ public final class Readers {
      * @return its reader
      */
     public static SettingReader<Boolean> yesNo() {
-        return text -> switch (text) {
-            case "true" -> true;
-            case "false" -> false;
+        return text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> true;
+            case "false", "no", "off" -> false;
             default -> throw new IllegalArgumentException("expected true or false");
         };
     }
@@ -156,7 +143,8 @@ public final class Readers {
     public static SettingReader<String> endpoint() {
         return text -> {
             if (!isEndpoint(text)) {
-                throw new IllegalArgumentException("expected host:port, with a port from 1 to 65535");
+                throw new IllegalArgumentException(
+                        "expected host:port or [IPv6 address]:port, with a port from 1 to 65535");
             }
             return text;
         };
@@ -169,7 +157,7 @@ public final class Readers {
      */
     public static SettingReader<String> numberedEndpoints() {
         return text -> {
-            final String[] nodes = text.split(",", -1);
+            final String[] nodes = text.split("\\h*,\\h*", -1);
             for (int i = 0; i < nodes.length && !text.isEmpty(); i++) {
                 final String number = i + "=";
                 if (!nodes[i].startsWith(number) || !isEndpoint(nodes[i].substring(number.length()))) {
@@ -177,7 +165,7 @@ public final class Readers {
                             "expected the nodes as 0=host:port,1=host:port,2=host:port, counted from 0");
                 }
             }
-            return text;
+            return String.join(",", nodes);
         };
     }
 
@@ -236,7 +224,7 @@ public final class Readers {
             final List<T> values = new ArrayList<>();
             if (!text.isEmpty()) {
                 for (final String part : text.split(",", -1)) {
-                    values.add(reader.read(part.strip()));
+                    values.add(reader.read(ValueSyntax.trim(part)));
                 }
             }
             return List.copyOf(values);
@@ -251,7 +239,7 @@ public final class Readers {
     public static SettingReader<Path> path() {
         return text -> {
             try {
-                return Path.of(text).toAbsolutePath().normalize();
+                return ValueSyntax.path(text).toAbsolutePath().normalize();
             } catch (final InvalidPathException invalid) {
                 throw new IllegalArgumentException("expected a path of this machine", invalid);
             }
@@ -277,6 +265,9 @@ public final class Readers {
      * @return the text
      */
     public static String formatMs(final long ms) {
+        if (ms > 86_400_000 && ms % 86_400_000 == 0) {
+            return ms / 86_400_000 + "d";
+        }
         if (ms != 0 && ms % 3_600_000 == 0) {
             return ms / 3_600_000 + "h";
         }
@@ -299,9 +290,9 @@ public final class Readers {
     }
 
     private static String formatSize(final long bytes) {
-        for (int i = 3; i > 0; i--) {
+        for (int i = 4; i > 0; i--) {
             if (bytes != 0 && bytes % (1L << 10 * i) == 0) {
-                return (bytes >> 10 * i) + "?kmg".substring(i, i + 1);
+                return (bytes >> 10 * i) + "?kmgt".substring(i, i + 1);
             }
         }
         return Long.toString(bytes);

@@ -104,7 +104,7 @@ public final class Settings {
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_AGE = new Setting<>(
             "journal.retain.age",
             "",
-            Readers.optional(Readers.durationMs(60_000, JOURNAL_AGE_MAX_MS)),
+            Readers.optional(Readers.retentionMs(60_000, JOURNAL_AGE_MAX_MS)),
             "how old the journal's history may get, as 30d: older files are removed, never the last record of a"
                     + " resource; empty: any age");
 

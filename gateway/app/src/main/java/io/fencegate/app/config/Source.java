@@ -1,7 +1,9 @@
 package io.fencegate.app.config;
 
+import io.fencegate.codecs.text.TextFiles;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -26,6 +28,8 @@ public record Source(String origin, Map<String, String> values) {
     /** What the launcher tells about itself. */
     private static final Set<String> LAUNCHER_PROPERTIES = Set.of("home", "profile");
 
+    private static final int LENGTH_MAX = 16 << 20;
+
     /** Freezes the values. */
     public Source {
         values = Map.copyOf(values);
@@ -34,7 +38,7 @@ public record Source(String origin, Map<String, String> values) {
     /**
      * A properties file.
      *
-     * @param file in UTF-8
+     * @param file in UTF-8, Latin-1, or UTF-16 with a byte order mark
      * @return what it says
      * @throws ConfigurationException if it cannot be read
      */
@@ -48,15 +52,20 @@ public record Source(String origin, Map<String, String> values) {
 
             @Override
             public synchronized Object put(final Object name, final Object value) {
-                final Object before = super.put(name, value);
+                final Object before = super.put(ValueSyntax.trim((String) name), value);
                 if (before != null) {
                     repeated.add((String) name);
                 }
                 return before;
             }
         };
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
+        try (InputStream in = Files.newInputStream(file)) {
+            final byte[] bytes = in.readNBytes(LENGTH_MAX + 1);
+            final String text = TextFiles.decode(bytes);
+            if (bytes.length > LENGTH_MAX || text.indexOf(0) >= 0) {
+                throw new IOException("expected text in UTF-8, of at most " + LENGTH_MAX + " bytes");
+            }
+            properties.load(new StringReader(text));
         } catch (final IOException | IllegalArgumentException unreadable) {
             throw new ConfigurationException("cannot read the configuration: file=" + file + " reason="
                     + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
@@ -67,7 +76,7 @@ public record Source(String origin, Map<String, String> values) {
         }
         final Map<String, String> values = new LinkedHashMap<>();
         for (final String name : properties.stringPropertyNames()) {
-            values.put(name, properties.getProperty(name).trim());
+            values.put(name, ValueSyntax.value("file " + file, name, properties.getProperty(name)));
         }
         return new Source("file " + file, values);
     }
@@ -88,7 +97,7 @@ public record Source(String origin, Map<String, String> values) {
                 throw new ConfigurationException("no setting: " + origin + " " + text + "; expected NAME=VALUE");
             }
             final String name = text.substring(0, end).strip();
-            if (values.put(name, text.substring(end + 1).strip()) != null) {
+            if (values.put(name, ValueSyntax.value(origin, name, text.substring(end + 1))) != null) {
                 throw new ConfigurationException("one setting was given twice: " + origin + " " + name + "; keep one");
             }
         }
@@ -109,7 +118,7 @@ public record Source(String origin, Map<String, String> values) {
             } else if (property.startsWith(PROPERTY_PREFIX)) {
                 final String name = property.substring(PROPERTY_PREFIX.length());
                 if (!LAUNCHER_PROPERTIES.contains(name)) {
-                    values.put(name, properties.getProperty(property).trim());
+                    values.put(name, ValueSyntax.value("system property", name, properties.getProperty(property)));
                 }
             }
         }

@@ -142,7 +142,7 @@ public final class RepairCommand implements Callable<Integer> {
                     .put("positionLast", loss.positionLast())
                     .put("records", loss.records())
                     .put("unreadable", loss.unreadable())
-                    .put("floor", loss.floor())
+                    .putExact("floor", loss.floor())
                     .toString());
         } else {
             terminal.print(word + ": positionFirst=" + loss.positionFirst() + " positionLast=" + loss.positionLast()

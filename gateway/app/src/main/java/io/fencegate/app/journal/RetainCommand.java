@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  $ fencegate journal retain ~/.local/state/fencegate --last 100g",
-            "  $ fencegate journal retain ~/.local/state/fencegate --older-than 7d",
+            "  $ fencegate journal retain ~/.local/state/fencegate --older-than 7d --dry-run",
             "  $ fencegate journal retain ~/.local/state/fencegate --before 1204",
             "  positionFirst=1187 segments=3 bytes=201326592",
             "",
@@ -58,6 +58,9 @@ public final class RetainCommand implements Callable<Integer> {
 
     @ArgGroup(multiplicity = "1")
     private What what;
+
+    @Option(names = "--dry-run", description = "Print what would be removed, and change nothing.")
+    private boolean isDryRun;
 
     /** What stays. */
     private static final class What {
@@ -103,9 +106,10 @@ public final class RetainCommand implements Callable<Integer> {
                                     .put("positionFirst", removed.positionFirst())
                                     .put("segments", removed.segments())
                                     .put("bytes", removed.bytes())
+                                    .put("dryRun", isDryRun)
                                     .toString()
                             : "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
-                                    + removed.bytes());
+                                    + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
             return ExitCode.DONE.code();
         } catch (final JournalForeignException | JournalInUseException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
@@ -121,7 +125,10 @@ public final class RetainCommand implements Callable<Integer> {
     }
 
     private JournalRetention.Removed remove(final Path journal) {
-        final Supplier<JournalRetention.Removed> step = stepOf(new JournalRetention(journal));
+        if (isDryRun) {
+            return stepOf(JournalRetention.dryRun(journal), Long.MAX_VALUE).get();
+        }
+        final Supplier<JournalRetention.Removed> step = stepOf(new JournalRetention(journal), STEP_LENGTH);
         JournalCheckpoint.write(journal, 0);
         JournalRetention.Removed removed = step.get();
         for (long before = 0; removed.positionFirst() > before; ) {
@@ -131,24 +138,25 @@ public final class RetainCommand implements Callable<Integer> {
         return removed;
     }
 
-    private Supplier<JournalRetention.Removed> stepOf(final JournalRetention retention) {
+    private Supplier<JournalRetention.Removed> stepOf(final JournalRetention retention, final long stepLength) {
         if (what.last != null) {
             final long lastBytes = read("--last", what.last, Readers.size(0, 1L << 50));
-            return () -> retention.keepLast(lastBytes, STEP_LENGTH);
+            return () -> retention.keepLast(lastBytes, stepLength);
         }
         if (what.olderThan != null) {
-            final long ageMs = read("--older-than", what.olderThan, Readers.durationMs(0, Settings.JOURNAL_AGE_MAX_MS));
+            final long ageMs =
+                    read("--older-than", what.olderThan, Readers.retentionMs(0, Settings.JOURNAL_AGE_MAX_MS));
             final long sinceNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - ageMs);
-            return () -> retention.keepSince(sinceNs, STEP_LENGTH);
+            return () -> retention.keepSince(sinceNs, stepLength);
         }
-        return () -> retention.keepFrom(what.before, STEP_LENGTH);
+        return () -> retention.keepFrom(what.before, stepLength);
     }
 
     private static long read(final String option, final String text, final SettingReader<Long> reader) {
         try {
             return reader.read(text);
         } catch (final IllegalArgumentException wrong) {
-            throw new CommandException(ExitCode.USAGE, option + ": " + wrong.getMessage());
+            throw new CommandException(ExitCode.USAGE, option + ": " + text + ": " + wrong.getMessage());
         }
     }
 }

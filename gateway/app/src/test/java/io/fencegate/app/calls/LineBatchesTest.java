@@ -25,14 +25,27 @@ class LineBatchesTest {
         assertEquals(Collections.nCopies(100_000, "ab"), lines("ab\n".repeat(100_000), readLength));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 1 << 20})
+    void crlfEndsALineUnlessItIsKept(final int readLength) throws IOException {
+        assertEquals(List.of("", "abcd", "a\rb\r", "e\r"), lines("\r\nabcd\r\na\rb\r\r\ne\r", readLength));
+        assertEquals(List.of("too long"), lines("abcd\r", readLength));
+        assertEquals(List.of("a\r", "too long"), lines("a\r\nabcd\r\n", readLength, true));
+    }
+
     private static List<String> lines(final String text, final int readLength) throws IOException {
+        return lines(text, readLength, false);
+    }
+
+    private static List<String> lines(final String text, final int readLength, final boolean keepsCr)
+            throws IOException {
         final InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)) {
             @Override
             public int read(final byte[] bytes, final int offset, final int length) {
                 return super.read(bytes, offset, Math.min(length, readLength));
             }
         };
-        final LineBatches batches = new LineBatches(in, 4);
+        final LineBatches batches = new LineBatches(in, 4, keepsCr);
         final List<String> lines = new ArrayList<>();
         while (batches.nextBatch()) {
             final int before = lines.size();

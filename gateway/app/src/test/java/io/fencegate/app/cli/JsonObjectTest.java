@@ -37,4 +37,11 @@ class JsonObjectTest {
                 "{\"t\":\"\ud83d\ude00\"}",
                 new JsonObject().put("t", "\ud83d\ude00").toString());
     }
+
+    @Test
+    void aTokenIsAlsoAnExactString() {
+        assertEquals(
+                "{\"token\":72057594037927937,\"tokenText\":\"72057594037927937\",\"term\":65536,\"serial\":1}",
+                Shapes.putToken(new JsonObject(), (1L << 56) + 1).toString());
+    }
 }

@@ -64,7 +64,7 @@ class ConfigurationTest {
 
     @Test
     void aTextThatIsNoValueSaysWhatWouldBe() {
-        assertTrue(messageOf(Map.of("journal.durability", "Disk")).contains("expected one of process, disk"));
+        assertTrue(messageOf(Map.of("journal.durability", "disc")).contains("expected one of process, disk"));
         assertTrue(messageOf(Map.of("fences.capacity", "0")).contains("from 1 to"));
         assertTrue(messageOf(Map.of("fences.capacity", "many")).contains("expected a whole number"));
         assertTrue(messageOf(Map.of("journal.segment.length", "4x")).contains("expected a size like 64k"));

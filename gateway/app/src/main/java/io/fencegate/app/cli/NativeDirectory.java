@@ -1,0 +1,70 @@
+package io.fencegate.app.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Chooses where jffi and JNA unpack their native libraries when the temporary directory is {@code noexec} or read-only.
+ *
+ * <p>The main thread, before either library is loaded.
+ */
+public final class NativeDirectory {
+    /** The system property that names jffi's directory. */
+    public static final String JFFI_PROPERTY = "jffi.extract.dir";
+
+    /** What to do if no directory was found. */
+    public static final String REMEDY = "set FENCEGATE_CACHE to a writable directory that is not mounted noexec";
+
+    private NativeDirectory() {}
+
+    /**
+     * Chooses the first usable directory, unless one is chosen already.
+     *
+     * @param environment of this process
+     * @param dataDirectories to try last, each by its nearest existing ancestor
+     */
+    public static void choose(final Map<String, String> environment, final Path... dataDirectories) {
+        if (System.getProperty(JFFI_PROPERTY) != null
+                || allowsExecution(Path.of(System.getProperty("java.io.tmpdir")))) {
+            return;
+        }
+        final Stream<Path> usual = Stream.of(
+                        environment.get("FENCEGATE_CACHE"),
+                        environment.get("TMPDIR"),
+                        environment.get("XDG_RUNTIME_DIR"),
+                        environment.get("HOME"),
+                        "/var/tmp",
+                        "/dev/shm")
+                .filter(name -> name != null && !name.isEmpty())
+                .map(Path::of);
+        Stream.concat(usual, Stream.of(dataDirectories).map(NativeDirectory::nearestExisting))
+                .filter(NativeDirectory::allowsExecution)
+                .findFirst()
+                .map(directory -> directory.toAbsolutePath().toString())
+                .ifPresent(directory -> {
+                    System.setProperty(JFFI_PROPERTY, directory);
+                    System.getProperties().putIfAbsent("jna.tmpdir", directory);
+                });
+    }
+
+    private static Path nearestExisting(final Path path) {
+        return Files.exists(path) || path.getParent() == null ? path : nearestExisting(path.getParent());
+    }
+
+    private static boolean allowsExecution(final Path directory) {
+        try {
+            final Path probe = Files.createFile(
+                    directory.resolve(".fencegate-".concat(Long.toHexString(System.nanoTime()))),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            final boolean isExecutable = Files.isExecutable(probe);
+            Files.delete(probe);
+            return isExecutable;
+        } catch (final IOException unwritable) {
+            return false;
+        }
+    }
+}
