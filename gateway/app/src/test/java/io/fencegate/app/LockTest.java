@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that run under a lease: they get it, they lose it, and they are ended for it. */
 @Timeout(300)
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LockTest {
     /** Says on standard output that it runs, and goes on until it is told to end. */
     private static final String PATIENT = "echo up; while :; do sleep 0.1; done";
+
+    /** Prints the id of an orphan that ignores SIGTERM and has its own session and an empty environment. */
+    private static final String DAEMON = "(trap '' TERM; setsid env -i sleep 1000 >/dev/null & echo $!); ";
 
     @TempDir
     private static Path directory;
@@ -116,6 +121,68 @@ class LockTest {
             assertTrue(lock.err().contains("end=REVOKED"), lock.err());
             assertTrue(lock.err().contains("SIGTERM and, after 300ms, SIGKILL"), lock.err());
             assertEnded(child);
+        }
+    }
+
+    @Test
+    void aDaemonIsEndedBeforeTheLeaseIsReleased() throws Exception {
+        try (Spawned lock = lock("daemon", "30s", DAEMON + "exit 7", "--grace", "100ms")) {
+            final long daemon = Long.parseLong(lock.line());
+            assertEquals(0, call("acquire", "daemon", "--wait", "20s").exitCode());
+
+            assertTrue(ProcessHandle.of(daemon).isEmpty());
+            assertEquals(7, lock.awaitExit(), lock.err());
+        }
+    }
+
+    @Test
+    void theTreeEndsWhenLockIsKilled() throws Exception {
+        assertTreeEndsAfter("KILL");
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "USR1", "ALRM", "STOP"})
+    void theTreeEndsAfterOtherSignals(final String signal) throws Exception {
+        assertTreeEndsAfter(signal);
+    }
+
+    @Test
+    @Tag("full")
+    void theTreeEndsWhenTheSupervisorIsKilled() throws Exception {
+        try (Spawned lock = lock("supervisor", "30s", DAEMON + "kill -9 $PPID; sleep 1000", "--grace", "100ms")) {
+            final long daemon = Long.parseLong(lock.line());
+
+            assertEquals(128 + 9, lock.awaitExit(), lock.err());
+            assertTrue(ProcessHandle.of(daemon).isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aWorkerEndsWithTheLeaseThoughItsShellDiesFirst() throws Exception {
+        try (Spawned lock = lock("worker", "3s", "sh -c 'echo $$; exec sleep 1000'; echo done")) {
+            final long worker = Long.parseLong(lock.line());
+            assertEquals(0, call("revoke", "worker").exitCode());
+
+            assertEquals(1, lock.awaitExit(), lock.err());
+            assertTrue(ProcessHandle.of(worker).isEmpty());
+        }
+    }
+
+    private static void assertTreeEndsAfter(final String signal) throws Exception {
+        final boolean isPause = signal.equals("STOP");
+        try (Spawned lock = lock(signal, isPause ? "2s" : "10m", DAEMON + "echo $$; sleep 1000", "--grace", "100ms")) {
+            final long daemon = Long.parseLong(lock.line());
+            final long shell = Long.parseLong(lock.line());
+            lock.signal(signal);
+
+            assertEnded(daemon);
+            assertEnded(shell);
+            if (isPause) {
+                lock.signal("CONT");
+            }
+            assertNotEquals(0, lock.awaitExit());
         }
     }
 

@@ -2,144 +2,116 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.lock.SupervisorState.Slot;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
- * The program that runs while a lease is held: it has our standard streams and our process group, so that Ctrl-C and
- * job control reach it as if it had been started without us.
+ * The program that runs while a lease is held, under a {@link Supervisor}. It has our standard streams and our process
+ * group, so that Ctrl-C and job control reach it as if it had been started without us. If either this process or the
+ * supervisor is killed, the other one ends the program's process tree.
  *
  * <p>One thread; {@link #pass} any.
  */
 final class GuardedProcess {
-    private static final long POLL_MS = 20;
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(POLL_MS);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Longer than the kernel needs, unless the process hangs in a device. */
-    private static final long KILLED_TIMEOUT_MS = 5_000;
+    private final ProcessTree tree;
+    private final SupervisorState state;
+    private final Process supervisor;
+    private final long graceNs;
 
-    private final Process process;
-
-    private GuardedProcess(final Process process) {
-        this.process = process;
+    private GuardedProcess(
+            final ProcessTree tree, final SupervisorState state, final Process supervisor, final long graceNs) {
+        this.tree = tree;
+        this.state = state;
+        this.supervisor = supervisor;
+        this.graceNs = graceNs;
     }
 
     /**
      * Starts it.
      *
+     * @param tree empty; takes the processes
      * @param command program and arguments
      * @param variables to add to its environment
+     * @param graceNs between SIGTERM and SIGKILL
+     * @param deadlineNs as for {@link #allowUntil}
      * @return the process
-     * @throws CommandException COMMAND_NOT_EXECUTABLE if the kernel does not run it
+     * @throws CommandException COMMAND_NOT_EXECUTABLE if the supervisor cannot be started
      */
-    static GuardedProcess start(final List<String> command, final Map<String, String> variables) {
-        final ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().putAll(variables);
+    static GuardedProcess start(
+            final ProcessTree tree,
+            final List<String> command,
+            final Map<String, String> variables,
+            final long graceNs,
+            final long deadlineNs) {
+        SupervisorState state = null;
         try {
-            return new GuardedProcess(builder.start());
+            state = SupervisorState.create();
+            state.set(Slot.DEADLINE_NS, deadlineNs);
+            final ProcessBuilder builder = Supervisor.builder(state, graceNs, command);
+            builder.environment().putAll(variables);
+            return new GuardedProcess(tree, state, tree.start(builder), graceNs);
         } catch (final IOException refused) {
+            if (state != null) {
+                state.unlink();
+            }
             throw new CommandException(
                     ExitCode.COMMAND_NOT_EXECUTABLE,
-                    "CMD cannot be run: " + refused.getMessage() + "; the lease was released");
+                    "CMD cannot be run: " + Failures.describe(refused) + "; the lease was released");
         }
     }
 
-    /**
-     * Waits for its end, for a moment.
-     *
-     * @return whether it has ended
-     */
+    /** Lets it run until a time of {@link System#nanoTime}, at which it is ended even if this process is paused. */
+    void allowUntil(final long deadlineNs) {
+        state.set(Slot.DEADLINE_NS, deadlineNs);
+    }
+
+    /** Whether it was ended because its deadline passed. */
+    boolean hasExpired() {
+        return state.get(Slot.EXPIRED) != 0;
+    }
+
+    /** Waits a moment, and returns whether the supervisor has exited. */
     boolean await() {
-        return await(process, POLL_MS);
+        return await(POLL_NS);
     }
 
     /** How it ended. @return its exit code, or 128 and the signal that ended it */
     int exitCode() {
-        return process.exitValue();
+        return supervisor.exitValue();
     }
 
-    /**
-     * Passes a signal on to it, and to nobody else: what it does with its children is its own business.
-     *
-     * @param signal without SIG
-     */
+    /** Passes a signal, named without SIG, to the program alone, which may want to stop its workers in order. */
     void pass(final String signal) {
-        if (!process.isAlive()) {
-            return;
+        state.addSignal(PassedSignals.NUMBERS.get(signal));
+    }
+
+    /** Ends whatever is left of its process tree, and returns what that took. */
+    ProcessTree.Ending stop() {
+        final long stoppedNs = System.nanoTime();
+        state.set(Slot.STOP, 1);
+        await(graceNs + 2 * ProcessTree.KILL_TIMEOUT_NS);
+        state.unlink();
+        final int reported = (int) state.get(Slot.ENDING);
+        if (reported != 0) {
+            return ProcessTree.Ending.values()[reported - 1];
         }
-        if (signal.equals("TERM")) {
-            process.destroy();
-            return;
-        }
+        // The lease is not renewed meanwhile, so the grace period must not outlast it.
+        final long allowedNs = Math.min(graceNs, state.get(Slot.DEADLINE_NS) - stoppedNs);
+        return tree.end(() -> System.nanoTime() - stoppedNs >= allowedNs);
+    }
+
+    private boolean await(final long timeoutNs) {
         try {
-            new ProcessBuilder("/bin/sh", "-c", "kill -s " + signal + " " + process.pid())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
-        } catch (final IOException noShell) {
-            process.destroy();
+            return supervisor.waitFor(timeoutNs, TimeUnit.NANOSECONDS);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * Ends it and everything that it started: SIGTERM, then SIGKILL to what is still there. Descendants that have cut
-     * their ties with it (daemons) are not found.
-     *
-     * @param graceMs between the two signals, in milliseconds
-     * @return whether SIGTERM was enough
-     */
-    boolean stop(final long graceMs) {
-        final Set<ProcessHandle> tree = new LinkedHashSet<>();
-        tree.add(process.toHandle());
-        process.toHandle().destroy();
-        terminateNew(tree);
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMs);
-        while (isAnyAlive(tree) && deadlineNs - System.nanoTime() > 0) {
-            LockSupport.parkNanos(POLL_NS);
-            terminateNew(tree);
-        }
-        final boolean isEnough = !isAnyAlive(tree);
-        while (terminateNew(tree)) {
-            Thread.onSpinWait();
-        }
-        tree.forEach(ProcessHandle::destroyForcibly);
-        await(process, KILLED_TIMEOUT_MS);
-        return isEnough;
-    }
-
-    /** SIGTERM to what the tree has started since (a supervisor may have begun a worker again). Returns whether any. */
-    private static boolean terminateNew(final Set<ProcessHandle> tree) {
-        boolean isAny = false;
-        for (final ProcessHandle member : new ArrayList<>(tree)) {
-            for (final ProcessHandle descendant : member.descendants().toList()) {
-                if (tree.add(descendant)) {
-                    descendant.destroy();
-                    isAny = true;
-                }
-            }
-        }
-        return isAny;
-    }
-
-    private static boolean isAnyAlive(final Set<ProcessHandle> tree) {
-        return tree.stream().anyMatch(ProcessHandle::isAlive);
-    }
-
-    private static boolean await(final Process process, final long timeoutMs) {
-        try {
-            return process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
-        } catch (final InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return !process.isAlive();
+            return !supervisor.isAlive();
         }
     }
 }

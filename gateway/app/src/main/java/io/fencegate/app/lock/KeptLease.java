@@ -17,6 +17,7 @@ final class KeptLease implements LeaseListener {
     private final Terminal terminal;
     private final LeaseKeeper keeper;
     private LeaseLoss loss;
+    private long deadlineNs = System.nanoTime();
     private boolean isRenewed;
     private boolean isUnconfirmed;
 
@@ -28,6 +29,11 @@ final class KeptLease implements LeaseListener {
 
     @Override
     public void onRenewed(final Lease lease) {
+        final long nowNs = System.nanoTime();
+        final long ttlLeftNs = lease.firstSentNs()
+                + TimeUnit.MILLISECONDS.toNanos(lease.grant().ttlMs())
+                - nowNs;
+        deadlineNs = nowNs + Math.min(ttlLeftNs, TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()));
         isRenewed = true;
         isUnconfirmed = false;
     }
@@ -62,6 +68,11 @@ final class KeptLease implements LeaseListener {
     /** Whether its whole time to live has gone by without a confirmation. */
     boolean isUnconfirmed() {
         return isUnconfirmed;
+    }
+
+    /** Until when it is confirmed, as a time of {@link System#nanoTime}. */
+    long deadlineNs() {
+        return deadlineNs;
     }
 
     boolean isLost() {

@@ -4,6 +4,7 @@ import io.fencegate.app.calls.Durations;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
@@ -38,8 +39,10 @@ import picocli.CommandLine.Parameters;
                     + " live, CMD and everything that it started get SIGTERM, and SIGKILL after --grace.",
             "",
             "SIGTERM, SIGINT and SIGHUP to this command are passed on to CMD (Ctrl-C reaches it by itself, since both"
-                    + " are of one process group; at a terminal a SIGINT from elsewhere is taken for that: send SIGTERM). The lease ends with CMD: what it leaves running in the background"
-                    + " is not waited for. If this command is killed with SIGKILL, CMD runs on and the lease expires."
+                    + " are of one process group; at a terminal a SIGINT from elsewhere is taken for that: send SIGTERM).",
+            "",
+            "When CMD exits, its remaining processes, daemons included, are ended the same way before the lease is released."
+                    + " They are also ended if this command is killed, or is paused until the lease runs out."
         },
         footer = {
             "",
@@ -65,7 +68,7 @@ public final class LockCommand extends LeasingCommand {
             names = "--grace",
             paramLabel = "TIME",
             defaultValue = "5s",
-            description = "How long CMD has between SIGTERM and SIGKILL when the lease is lost.")
+            description = "How long CMD and its processes have between SIGTERM and SIGKILL.")
     private String grace;
 
     private Duration graceTime;
@@ -84,6 +87,12 @@ public final class LockCommand extends LeasingCommand {
         super.prepare();
         graceTime = Durations.read("--grace", grace, 0);
         CommandFile.check(command.get(0), terminal().environment().getOrDefault("PATH", ""));
+        if (!ProcessCalls.load()) {
+            terminal()
+                    .say(
+                            "processes whose parent has exited will not be ended with the lease: that needs 64-bit Linux and"
+                                    + " native code; " + NativeDirectory.REMEDY);
+        }
     }
 
     @Override
@@ -93,10 +102,12 @@ public final class LockCommand extends LeasingCommand {
 
     @Override
     int onGranted(final FencegateClient client, final Lease lease, final PassedSignals signals) {
-        final KeptLease kept = keepOpened(client, lease, signals);
-        progress().close();
-        awaitConfirmation(client, kept, signals);
-        return run(client, kept, signals);
+        try (ProcessTree tree = new ProcessTree()) {
+            final KeptLease kept = keepOpened(client, lease, signals);
+            progress().close();
+            awaitConfirmation(client, kept, signals);
+            return run(client, kept, signals, tree);
+        }
     }
 
     /**
@@ -187,13 +198,15 @@ public final class LockCommand extends LeasingCommand {
                 new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 
-    private int run(final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
+    private int run(
+            final FencegateClient client, final KeptLease kept, final PassedSignals signals, final ProcessTree tree) {
         final Lease lease = kept.keeper().lease();
         final Map<String, String> variables =
                 Map.of(TICKET_VARIABLE, lease.ticket(), "FENCEGATE_TOKEN", Long.toString(lease.token()));
         final GuardedProcess process;
         try {
-            process = signals.start(() -> GuardedProcess.start(command, variables));
+            process = signals.start(
+                    () -> GuardedProcess.start(tree, command, variables, graceTime.toNanos(), kept.deadlineNs()));
         } catch (final CommandException unstarted) {
             release(client, kept);
             throw unstarted;
@@ -203,24 +216,17 @@ public final class LockCommand extends LeasingCommand {
             return endedBySignal(signals);
         }
         boolean hasEnded = false;
+        final ProcessTree.Ending ending;
         try {
-            while (!hasEnded && !kept.isLost() && !kept.isUnconfirmed()) {
-                while (client.poll() > 0) {
-                    Thread.onSpinWait();
-                }
-                hasEnded = process.await();
-            }
+            hasEnded = renewUntilExit(client, kept, process);
         } finally {
-            if (!hasEnded) {
-                final boolean wasEnough = process.stop(graceTime.toMillis());
-                kept.keeper().close();
-                terminal()
-                        .say("CMD was ended with "
-                                + (wasEnough ? "SIGTERM" : "SIGTERM and, after " + grace + ", SIGKILL"));
-            }
+            ending = process.stop();
+            report(hasEnded ? "what CMD left running" : "CMD", ending);
         }
-        if (hasEnded) {
+        if (hasEnded && ending != ProcessTree.Ending.SURVIVED) {
             release(client, kept);
+        } else {
+            kept.keeper().close();
         }
         if (kept.isLost()) {
             throw lost(kept.loss(), hasEnded ? "before CMD did" : "while CMD ran");
@@ -229,6 +235,33 @@ public final class LockCommand extends LeasingCommand {
             throw unconfirmed();
         }
         return process.exitCode();
+    }
+
+    /** Returns whether CMD ended while the lease was confirmed. */
+    private static boolean renewUntilExit(
+            final FencegateClient client, final KeptLease kept, final GuardedProcess process) {
+        while (!kept.isLost() && !kept.isUnconfirmed()) {
+            while (client.poll() > 0) {
+                Thread.onSpinWait();
+            }
+            process.allowUntil(kept.deadlineNs());
+            if (process.await()) {
+                return !process.hasExpired();
+            }
+        }
+        return false;
+    }
+
+    private void report(final String what, final ProcessTree.Ending ending) {
+        if (ending == ProcessTree.Ending.SURVIVED) {
+            terminal()
+                    .say(what + " survived SIGKILL, so the lease is not released; look for processes of another user"
+                            + " and for processes that hang in I/O");
+        } else if (ending != ProcessTree.Ending.EMPTY) {
+            terminal()
+                    .say(what + " was ended with SIGTERM"
+                            + (ending == ProcessTree.Ending.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
+        }
     }
 
     /** A release that is not answered does no harm: the lease ends with its time. */
@@ -259,7 +292,7 @@ public final class LockCommand extends LeasingCommand {
         final JsonObject details = new JsonObject().put("verdict", "LEASE_LOST").put("resource", name());
         Shapes.putToken(details, loss.token()).put("end", loss.end().name());
         if (loss.currentToken() != 0) {
-            details.put("currentToken", loss.currentToken())
+            details.putExact("currentToken", loss.currentToken())
                     .put("currentClientId", Shapes.clientId(loss.currentHolder()));
         }
         return new CommandException(

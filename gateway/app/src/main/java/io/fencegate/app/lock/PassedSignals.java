@@ -14,8 +14,8 @@ import java.util.function.Supplier;
  * <p>Signals come on threads of the JVM; the rest is the command's thread.
  */
 final class PassedSignals {
-    private static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
-    private static final int SIGNAL_BASE = 128;
+    static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
+    static final int SIGNAL_BASE = 128;
 
     private final Object lock = new Object();
     private String first;

@@ -11,6 +11,8 @@ import io.fencegate.app.Await;
 import io.fencegate.app.IgnoredSignals;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class PassedSignalsTest {
     private final PassedSignals signals = new PassedSignals();
+    private final ProcessTree tree = new ProcessTree();
+
+    @AfterEach
+    void closeTree() {
+        tree.close();
+    }
 
     @ParameterizedTest
     @CsvSource({"HUP, 129", "INT, 130", "TERM, 143"})
@@ -41,12 +49,12 @@ class PassedSignalsTest {
             sender.start();
             Await.until(
                     () -> sender.getState() == Thread.State.BLOCKED || !sender.isAlive(), () -> "no signal was sent");
-            return GuardedProcess.start(List.of("sleep", "1000"), Map.of());
+            return start("sleep", "1000");
         });
         try {
             Await.until(process::await, () -> "the signal did not reach it: " + name);
         } finally {
-            process.stop(0);
+            process.stop();
         }
 
         assertEquals(exitCode, process.exitCode());
@@ -54,16 +62,19 @@ class PassedSignalsTest {
 
     @Test
     void aSecondSignalReachesAProcessThatRunsOn() {
-        final GuardedProcess process = signals.start(
-                () -> GuardedProcess.start(List.of("sh", "-c", "trap '' HUP; exec sleep 1000"), Map.of()));
+        final GuardedProcess process = signals.start(() -> start("sh", "-c", "trap '' HUP; exec sleep 1000"));
         try {
             signals.onSignal("HUP");
             signals.onSignal("TERM");
             Await.until(process::await, () -> "the second signal did not reach it");
         } finally {
-            process.stop(0);
+            process.stop();
         }
 
         assertTrue(process.exitCode() == 143 || process.exitCode() == 129, "HUP may come before it is ignored");
+    }
+
+    private GuardedProcess start(final String... command) {
+        return GuardedProcess.start(tree, List.of(command), Map.of(), 0, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
     }
 }

@@ -1,0 +1,156 @@
+package io.fencegate.app.lock;
+
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.NativeDirectory;
+import io.fencegate.app.launch.Signals;
+import io.fencegate.app.lock.SupervisorState.Slot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The process between {@code lock} and CMD. It ends CMD's process tree when CMD exits, when {@code lock} asks for it or dies,
+ * and when the lease runs out because {@code lock} is paused. It exits with CMD's exit code.
+ *
+ * <p>The main thread of its own JVM.
+ */
+final class Supervisor {
+    /** Meant for {@code lock} or CMD: an agent or a second collector would keep this JVM from starting. */
+    private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    private static final String HIDDEN = "FENCEGATE_HIDDEN_";
+    private static final long POLL_MS = 20;
+
+    private final ProcessTree tree = new ProcessTree();
+    private final SupervisorState state;
+    private final long parentPid;
+    private final long graceNs;
+    private volatile boolean isStarted;
+
+    private Supervisor(final SupervisorState state, final long parentPid, final long graceNs) {
+        this.state = state;
+        this.parentPid = parentPid;
+        this.graceNs = graceNs;
+    }
+
+    /** Describes a supervisor for a command, as a child of the calling process. */
+    static ProcessBuilder builder(final SupervisorState state, final long graceNs, final List<String> command) {
+        final List<String> line = new ArrayList<>();
+        line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        line.addAll(List.of(
+                "-Xms4m",
+                "-Xmx64m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Xlog:disable"));
+        if (Runtime.version().feature() >= 24) {
+            line.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+        }
+        for (final String property : List.of("java.io.tmpdir", NativeDirectory.JFFI_PROPERTY)) {
+            if (System.getProperty(property) != null) {
+                line.add("-D" + property + "=" + System.getProperty(property));
+            }
+        }
+        line.addAll(List.of("-cp", System.getProperty("java.class.path"), Supervisor.class.getName()));
+        line.addAll(List.of(
+                state.file().toString(), Long.toString(ProcessHandle.current().pid()), Long.toString(graceNs)));
+        line.addAll(command);
+        return withJvmVariables(line, "", HIDDEN);
+    }
+
+    /**
+     * Runs CMD.
+     *
+     * @param args state file, id of the parent, grace period in nanoseconds, CMD and its arguments
+     * @throws InterruptedException never: nothing interrupts the main thread
+     */
+    public static void main(final String[] args) throws InterruptedException {
+        try {
+            final SupervisorState state = new SupervisorState(Path.of(args[0]));
+            state.unlink();
+            final Supervisor supervisor = new Supervisor(state, Long.parseLong(args[1]), Long.parseLong(args[2]));
+            System.exit(supervisor.run(List.of(args).subList(3, args.length)));
+        } catch (final IOException refused) {
+            System.err.println("fencegate: CMD cannot be run: " + refused.getMessage());
+            System.exit(ExitCode.COMMAND_NOT_EXECUTABLE.code());
+        }
+    }
+
+    private int run(final List<String> command) throws IOException, InterruptedException {
+        PassedSignals.NUMBERS.forEach((name, number) -> Signals.handle(name, () -> {
+            if (!isStarted) {
+                state.addSignal(number);
+            }
+        }));
+        final ProcessBuilder builder = withJvmVariables(command, HIDDEN, "");
+        final long signals = state.get(Slot.SIGNALS);
+        if (signals != 0) {
+            return PassedSignals.SIGNAL_BASE + Long.numberOfTrailingZeros(signals);
+        }
+        if (mustStop()) {
+            return ExitCode.REFUSED.code();
+        }
+        final Process process = tree.start(builder);
+        isStarted = true;
+        // CMD keeps the terminal and the process group; a SIGKILL or SIGSTOP to that group must not reach this process.
+        ProcessCalls.leaveSession();
+        while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) && !mustStop()) {
+            passSignals(process);
+            tree.reapOrphans();
+        }
+        final long stoppedNs = System.nanoTime();
+        final ProcessTree.Ending ending =
+                tree.end(() -> System.nanoTime() - stoppedNs >= graceNs || isOrphaned() && isExpired());
+        state.set(Slot.ENDING, ending.ordinal() + 1);
+        return ending == ProcessTree.Ending.SURVIVED && process.isAlive() ? ExitCode.REFUSED.code() : process.waitFor();
+    }
+
+    private boolean mustStop() {
+        if (isExpired()) {
+            state.set(Slot.EXPIRED, 1);
+            return true;
+        }
+        return state.get(Slot.STOP) != 0 || isOrphaned();
+    }
+
+    private boolean isExpired() {
+        return System.nanoTime() - state.get(Slot.DEADLINE_NS) > 0;
+    }
+
+    private boolean isOrphaned() {
+        return ProcessHandle.current()
+                .parent()
+                .filter(parent -> parent.pid() == parentPid)
+                .isEmpty();
+    }
+
+    private void passSignals(final Process process) throws InterruptedException {
+        for (long signals = state.set(Slot.SIGNALS, 0); signals != 0; signals &= signals - 1) {
+            try {
+                new ProcessBuilder(
+                                "/bin/sh", "-c", "kill -" + Long.numberOfTrailingZeros(signals) + " " + process.pid())
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start()
+                        .waitFor();
+            } catch (final IOException noShell) {
+                process.destroy();
+            }
+        }
+    }
+
+    private static ProcessBuilder withJvmVariables(
+            final List<String> command, final String oldPrefix, final String newPrefix) {
+        final ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        for (final String name : JVM_VARIABLES) {
+            final String value = builder.environment().remove(oldPrefix.concat(name));
+            if (value != null) {
+                builder.environment().put(newPrefix.concat(name), value);
+            }
+        }
+        return builder;
+    }
+}

@@ -1,0 +1,88 @@
+package io.fencegate.app.lock;
+
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The memory that {@code lock} shares with its {@link Supervisor}. The standard streams belong to CMD, and neither process
+ * may block when the other is paused.
+ *
+ * <p>Any thread.
+ */
+final class SupervisorState {
+    /** One 64-bit value each, 0 at first. */
+    enum Slot {
+        /** Until when the lease is confirmed, on the monotonic clock that both processes read. */
+        DEADLINE_NS,
+        /** Set when {@code lock} wants the tree ended. */
+        STOP,
+        /** Signals to pass to CMD, one bit per signal number. */
+        SIGNALS,
+        /** Set when the supervisor saw the deadline pass. */
+        EXPIRED,
+        /** One more than the ordinal of the tree's ending, once the supervisor is done. */
+        ENDING
+    }
+
+    private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final int LENGTH = Slot.values().length * Long.BYTES;
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    private final Path file;
+    private final ByteBuffer memory;
+
+    SupervisorState(final Path file) throws IOException {
+        this.file = file;
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH);
+        }
+    }
+
+    /** Creates the state in a file that only this user can open. */
+    static SupervisorState create() throws IOException {
+        try {
+            return createIn(MEMORY);
+        } catch (final IOException missingOrFull) {
+            return createIn(Path.of(System.getProperty("java.io.tmpdir")));
+        }
+    }
+
+    private static SupervisorState createIn(final Path directory) throws IOException {
+        final Path file = Files.createTempFile(directory, "lock-", ".fencegate");
+        try {
+            return new SupervisorState(Files.write(file, new byte[LENGTH]));
+        } catch (final IOException failed) {
+            Files.delete(file);
+            throw failed;
+        }
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Removes the file if it is still there; existing mappings stay valid. */
+    void unlink() {
+        file.toFile().delete();
+    }
+
+    long get(final Slot slot) {
+        return (long) LONGS.getVolatile(memory, slot.ordinal() * Long.BYTES);
+    }
+
+    /** Sets a value and returns the previous one. */
+    long set(final Slot slot, final long value) {
+        return (long) LONGS.getAndSet(memory, slot.ordinal() * Long.BYTES, value);
+    }
+
+    void addSignal(final int number) {
+        LONGS.getAndBitwiseOr(memory, Slot.SIGNALS.ordinal() * Long.BYTES, 1L << number);
+    }
+}
