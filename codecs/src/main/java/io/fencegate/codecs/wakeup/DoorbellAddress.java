@@ -42,7 +42,8 @@ public record DoorbellAddress(Path directory, String name) {
         return directory.resolve(name + ".wake");
     }
 
-    UnixDomainSocketAddress socket() {
+    /** Where the owner listens for as long as its process lives. @return the address */
+    public UnixDomainSocketAddress socket() {
         return UnixDomainSocketAddress.of(socketFile());
     }
 

@@ -165,7 +165,7 @@ public final class Gateway implements AutoCloseable {
         final Sealer sealer = Sealer.of(keys);
 
         // 1. The media driver, and the counters in its file.
-        aeron = Aeron.connect(new Aeron.Context()
+        aeron = GatewayAeron.connect(new Aeron.Context()
                 .aeronDirectoryName(config.aeronDirectory())
                 .useConductorAgentInvoker(true)
                 .preTouchMappedMemory(config.endpoints().areLogsTouched())

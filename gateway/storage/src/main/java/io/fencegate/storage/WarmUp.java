@@ -134,7 +134,7 @@ public final class WarmUp {
         try (OffHeapFenceTable fences = new OffHeapFenceTable(1, NAME_BYTES, PAYLOAD_LENGTH, 1);
                 Journal journal =
                         Journal.open(config, new FenceRecovery(fences, directory.toString(), false, () -> {}));
-                Aeron aeron = Aeron.connect(new Aeron.Context()
+                Aeron aeron = GatewayAeron.connect(new Aeron.Context()
                         .aeronDirectoryName(aeronDirectory)
                         .useConductorAgentInvoker(true)
                         .errorHandler(RethrowingErrorHandler.INSTANCE))) {

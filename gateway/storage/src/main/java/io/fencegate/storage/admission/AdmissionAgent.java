@@ -302,7 +302,7 @@ public final class AdmissionAgent implements Agent {
     private boolean isDriverAlive() {
         final Aeron.Context context = aeron.context();
         final long heartbeatAgeMs =
-                System.currentTimeMillis() - context.toDriverBuffer().consumerHeartbeatTime();
+                context.epochClock().time() - context.toDriverBuffer().consumerHeartbeatTime();
         return heartbeatAgeMs < context.driverTimeoutMs();
     }
 }
