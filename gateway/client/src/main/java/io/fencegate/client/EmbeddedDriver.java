@@ -3,8 +3,11 @@ package io.fencegate.client;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import java.nio.file.Path;
 import java.util.Objects;
 
 /**
@@ -24,22 +27,29 @@ import java.util.Objects;
 public final class EmbeddedDriver {
     private EmbeddedDriver() {}
 
-    /** Starts a driver in a new directory, which is removed when it closes. @return the driver */
+    /**
+     * Starts a driver in a new directory, which is removed when it closes. Directories that killed processes of this user
+     * left behind are removed first.
+     *
+     * @return the driver
+     */
     public static MediaDriver launch() {
-        return launch(new MediaDriver.Context()
-                .aeronDirectoryName(CommonContext.generateRandomDirName())
-                .dirDeleteOnShutdown(true));
+        final Path parent =
+                Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
+        ClientDriverDirectories.reclaim(parent);
+        return launch(ClientDriverDirectories.newContext(parent));
     }
 
     /**
      * Starts a driver with the caller's settings.
      *
-     * @param context whose threading mode and idle strategies are replaced
+     * @param context whose threading mode, cached epoch clock and idle strategies are replaced
      * @return the driver
      */
     public static MediaDriver launch(final MediaDriver.Context context) {
         final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
-        return MediaDriver.launch(context.threadingMode(ThreadingMode.SHARED)
+        return MediaDriver.launch(ClockStepGuard.install(context)
+                .threadingMode(ThreadingMode.SHARED)
                 .sharedThreadFactory(
                         local.threadFactory(Objects.requireNonNullElse(context.sharedThreadFactory(), Thread::new)))
                 .sharedIdleStrategy(local.idleStrategy())

@@ -77,6 +77,18 @@ class RecordReplayTest {
     }
 
     @Test
+    void aPayloadIsNoViewOfMappedMemory() {
+        gateway.script.add(List.of(begun(JOURNAL, 1), record(1), ended(Verdict.FOUND)));
+        final List<Boolean> isOnHeap = new ArrayList<>();
+        Await.until(() -> {
+            gateway.work();
+            replay.poll(record -> isOnHeap.add(record.payload().byteArray() != null), 1);
+            return replay.isDone();
+        });
+        assertEquals(List.of(true), isOnHeap);
+    }
+
+    @Test
     void goesOnBehindTheLastRecordWhenTheConnectionIsLost() {
         gateway.script.add(List.of(begun(JOURNAL, 1), record(1), record(2)));
         gateway.script.add(List.of(begun(JOURNAL, 2)));

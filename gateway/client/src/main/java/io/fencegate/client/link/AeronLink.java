@@ -1,8 +1,13 @@
 package io.fencegate.client.link;
 
 import io.aeron.Aeron;
+import io.aeron.CncFileDescriptor;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.codecs.clock.DriverClock;
+import java.nio.file.AccessMode;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -23,6 +28,10 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
 
     private final String aeronDirectoryName;
     private final long driverTimeoutMs;
+    private final ClientThread thread;
+    private UnmapGuard guard;
+    private long staleHeartbeatMs;
+    private long staleSeenNs;
     private Aeron aeron;
     private DriverProbe driver;
     private long lookedNs;
@@ -36,6 +45,18 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
      *     least, for it gives a sign of life each second
      */
     public AeronLink(final String aeronDirectoryName, final long driverTimeoutNs) {
+        this(aeronDirectoryName, driverTimeoutNs, new ClientThread());
+    }
+
+    /**
+     * A link whose memory stays mapped while a thread uses it.
+     *
+     * @param aeronDirectoryName directory of the media driver
+     * @param driverTimeoutNs how long a silent media driver counts as alive, in nanoseconds; three seconds at least
+     * @param thread that is entered around every use of a publication or subscription
+     */
+    public AeronLink(final String aeronDirectoryName, final long driverTimeoutNs, final ClientThread thread) {
+        this.thread = thread;
         this.aeronDirectoryName = aeronDirectoryName;
         this.driverTimeoutMs = Math.max(HEARTBEAT_STALE_MS, TimeUnit.NANOSECONDS.toMillis(driverTimeoutNs));
         this.lookedNs = System.nanoTime() - LOOK_INTERVAL_NS;
@@ -95,12 +116,17 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         DriverProbe found = null;
         try {
             found = DriverProbe.open(aeronDirectoryName);
-            if (found == null || found.heartbeatAgeMs() >= driverTimeoutMs) {
+            if (found == null || !isAlive(found)) {
                 lastError = new IllegalStateException(
                         found == null ? "no driver's file in the directory" : "the driver there gives no heartbeat");
                 return;
             }
-            aeron = Aeron.connect(new Aeron.Context()
+            guard = new UnmapGuard(thread);
+            final Aeron.Context context = guard.install(new Aeron.Context());
+            final long startMs =
+                    found.heartbeatAgeMs() < driverTimeoutMs ? System.currentTimeMillis() : found.heartbeatMs();
+            final DriverClock clock = new DriverClock(startMs, found::heartbeatMs, System::nanoTime);
+            aeron = Aeron.connect(context.epochClock(clock)
                     .aeronDirectoryName(aeronDirectoryName)
                     .driverTimeoutMs(driverTimeoutMs)
                     .clientName("fencegate-client")
@@ -115,7 +141,34 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         }
     }
 
+    /** A heartbeat that disagrees with the wall clock still shows a live driver if it advances. */
+    private boolean isAlive(final DriverProbe found) {
+        if (found.heartbeatAgeMs() < driverTimeoutMs) {
+            return true;
+        }
+        final long beforeMs = staleHeartbeatMs;
+        final boolean isRecent = TimeUnit.NANOSECONDS.toMillis(lookedNs - staleSeenNs) < driverTimeoutMs;
+        staleHeartbeatMs = found.heartbeatMs();
+        staleSeenNs = lookedNs;
+        return isRecent && beforeMs > 0 && staleHeartbeatMs > beforeMs;
+    }
+
+    private void requireAccess() {
+        final Optional<String> denial = FileAccess.denial(
+                Path.of(aeronDirectoryName, CncFileDescriptor.CNC_FILE), AccessMode.READ, AccessMode.WRITE);
+        if (denial.isPresent()) {
+            throw new NotReachableException(
+                    "Permission denied on the media driver's files: unreachable=mediaDriver " + denial.get()
+                            + ". Run as the driver's user, or start the driver with driver.group set to a group"
+                            + " of this user.",
+                    null);
+        }
+    }
+
     private void disconnect() {
+        if (guard != null) {
+            guard.release();
+        }
         CloseHelper.quietCloseAll(aeron, driver);
         aeron = null;
         driver = null;
@@ -132,6 +185,8 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         timer.begin(timeoutNs);
         while (get() == null) {
             if (timer.isOver()) {
+                // Only now: a driver that is starting has not shared its files yet.
+                requireAccess();
                 throw new NotReachableException(
                         "There is no live media driver: unreachable=mediaDriver directory=" + aeronDirectoryName
                                 + " waitedMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)

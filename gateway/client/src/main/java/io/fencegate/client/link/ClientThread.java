@@ -2,13 +2,14 @@ package io.fencegate.client.link;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Notices, as far as it can without a lock, that two threads are inside of one client at once, or that a listener calls
  * what would call listeners again. It is a net under the rule that one thread at a time uses a client and what comes
  * from it; it does not make breaking the rule safe. Handing a client from one thread to another is fine.
  *
- * <p>Any thread. An entry costs two plain stores and no locked instruction.
+ * <p>Any thread. An entry costs three plain stores and no locked instruction.
  */
 public final class ClientThread {
     private static final VarHandle INSIDE;
@@ -23,6 +24,8 @@ public final class ClientThread {
 
     @SuppressWarnings("unused")
     private Thread inside;
+
+    private final AtomicLong quiescentCount = new AtomicLong();
 
     /**
      * Enters for something that does not call listeners, and that listeners may do.
@@ -58,8 +61,23 @@ public final class ClientThread {
     /** Leaves. @param isOutermost as {@link #enter} returned; true after {@link #enterAlone} */
     public void exit(final boolean isOutermost) {
         if (isOutermost) {
-            INSIDE.setOpaque(this, null);
+            onQuiescent();
+            INSIDE.setRelease(this, null);
         }
+    }
+
+    /** The thread inside is between two polls, and is using none of Aeron's mapped memory. */
+    public void onQuiescent() {
+        quiescentCount.setRelease(quiescentCount.getPlain() + 1);
+    }
+
+    long quiescentCount() {
+        return quiescentCount.get();
+    }
+
+    /** Whether every poll or offer that was in progress at an earlier {@link #quiescentCount()} has ended. */
+    boolean wasQuiescentSince(final long count) {
+        return (Thread) INSIDE.getVolatile(this) == null || quiescentCount.get() != count;
     }
 
     private static IllegalStateException concurrent(final Thread current, final Thread other) {

@@ -69,9 +69,18 @@ final class DriverProbe implements AutoCloseable {
         }
     }
 
-    /** How old the driver's heartbeat is, in milliseconds; very old once it has closed. Does not allocate. */
+    /** How far the heartbeat is from the wall clock, in milliseconds; very far once it has closed. Does not allocate. */
     long heartbeatAgeMs() {
-        return System.currentTimeMillis() - commands.consumerHeartbeatTime();
+        return Math.abs(System.currentTimeMillis() - heartbeatMs());
+    }
+
+    /** The driver's time at its last heartbeat; negative once it has closed. */
+    long heartbeatMs() {
+        return commands.consumerHeartbeatTime();
+    }
+
+    long pid() {
+        return CncFileDescriptor.pid(metaData);
     }
 
     /** Whether this is the same run of a driver as another look found. */

@@ -47,7 +47,7 @@ public final class RecordReplay implements AutoCloseable {
     private final RetryTimer beginRetry;
     private ReplaySession session;
     private GatewayIdentity known;
-    private ReplayListener listener;
+    private ReplayedRecord received;
     private Throwable failure;
     private RuntimeException end;
     private String lossReason = "";
@@ -161,9 +161,10 @@ public final class RecordReplay implements AutoCloseable {
         if (session == null) {
             return backoff.mayTry(nowNs) ? connect(nowNs) : 0;
         }
-        listener = handler;
+
         int workCount = 0;
         while (workCount < limit && isGoingOn() && failure == null && session.poll() > 0) {
+            deliver(handler);
             workCount++;
         }
         if (isGoingOn() && !isBegun && beginRetry.isLate(nowNs)) {
@@ -182,6 +183,21 @@ public final class RecordReplay implements AutoCloseable {
             LangUtil.rethrowUnchecked(thrown);
         }
         return workCount;
+    }
+
+    /** Calls the listener outside Aeron's poll, so that no mapped memory is in use however long it takes. */
+    private void deliver(final ReplayListener handler) {
+        final ReplayedRecord record = received;
+        if (record == null) {
+            return;
+        }
+        received = null;
+        place.thread().onQuiescent();
+        try {
+            handler.onRecord(record);
+        } catch (final Throwable thrown) {
+            failure = thrown;
+        }
     }
 
     /** Behind a message that could not be used nothing may be told: a record would be missing. */
@@ -286,12 +302,7 @@ public final class RecordReplay implements AutoCloseable {
             hasTold = true;
             isLastTrimmed = false;
             generationTold = known.generation();
-            try {
-                listener.onRecord(record);
-            } catch (final Throwable thrown) {
-                // Aeron would keep it to itself.
-                failure = thrown;
-            }
+            received = record;
         }
 
         private AcknowledgedWritesLostException lost(final long sequenceFound) {

@@ -1,6 +1,7 @@
 package io.fencegate.client.replay;
 
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -10,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ReplayedRecord {
     private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
+    private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
     private long token;
     private long sequence;
     private long generation;
@@ -27,7 +29,9 @@ public final class ReplayedRecord {
 
     void content(final long newTimestampNs, final DirectBuffer buffer, final int offset, final int length) {
         timestampNs = newTimestampNs;
-        payload.wrap(buffer, offset, length);
+        // A view of Aeron's log could be overwritten or unmapped while the listener uses it.
+        copy.putBytes(0, buffer, offset, length);
+        payload.wrap(copy, 0, length);
     }
 
     /** Whether this is the record that another view showed. */

@@ -1,0 +1,115 @@
+package io.fencegate.client.link;
+
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.exceptions.AeronException;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Comparator;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Names the directories of clients' own media drivers, and removes those that killed clients left. Any thread. */
+public final class ClientDriverDirectories {
+
+    private static final String PREFIX = "fencegate-command-";
+    private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
+    private static final long HEARTBEAT_STALE_MS = TimeUnit.SECONDS.toMillis(10);
+    private static final long START_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(1);
+
+    private ClientDriverDirectories() {}
+
+    /** Configures a small driver in a new directory. @param parent in shared memory @return its context */
+    public static MediaDriver.Context newContext(final Path parent) {
+        final MediaDriver.Context context = new MediaDriver.Context()
+                .aeronDirectoryName(parent.resolve(PREFIX + UUID.randomUUID()).toString())
+                .dirDeleteOnShutdown(true);
+        if (System.getProperty(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME) == null) {
+            // 8,192 counters take 5 MiB with their labels. Aeron's default takes 40 MiB.
+            context.counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN);
+        }
+        return context;
+    }
+
+    /**
+     * Removes this user's directories whose process has ended. A paused process keeps its directory.
+     *
+     * @param parent in shared memory
+     * @return how many were removed; what cannot be read or removed is left for a later call
+     */
+    public static int reclaim(final Path parent) {
+        int removed = 0;
+        final String[] names =
+                parent.toFile().list((directory, name) -> NAME.matcher(name).matches());
+        for (final String name : names == null ? new String[0] : names) {
+            removed += tryReclaim(parent.resolve(name)) ? 1 : 0;
+        }
+        return removed;
+    }
+
+    private static boolean tryReclaim(final Path directory) {
+        try {
+            if (!isOurs(directory) || !isDead(directory)) {
+                return false;
+            }
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+            return true;
+        } catch (final IOException
+                | UncheckedIOException
+                | AeronException
+                | IllegalStateException
+                | UnsupportedOperationException unknown) {
+            return false;
+        }
+    }
+
+    private static boolean isOurs(final Path directory) throws IOException {
+        final PosixFileAttributes found =
+                Files.readAttributes(directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        return found.isDirectory()
+                && found.owner().equals(Files.getOwner(Path.of("/proc/self")))
+                && !found.permissions().contains(PosixFilePermission.OTHERS_WRITE);
+    }
+
+    /** Needs two signs: a pid may be reused or belong to another container, and a paused driver has no heartbeat. */
+    private static boolean isDead(final Path directory) throws IOException {
+        try (DriverProbe driver = DriverProbe.open(directory.toString())) {
+            if (driver == null) {
+                return System.currentTimeMillis()
+                                - Files.getLastModifiedTime(directory).toMillis()
+                        > START_TIMEOUT_MS;
+            }
+            final boolean isGone = ProcessHandle.of(driver.pid()).isEmpty();
+            final boolean isSilent = driver.heartbeatAgeMs() > HEARTBEAT_STALE_MS;
+            final UnixDomainSocketAddress doorbell =
+                    DoorbellAddress.ofDriver(directory.toString()).socket();
+            return Files.exists(doorbell.getPath()) ? (isGone || isSilent) && isRefused(doorbell) : isGone && isSilent;
+        }
+    }
+
+    private static boolean isRefused(final UnixDomainSocketAddress doorbell) throws IOException {
+        try (SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            socket.configureBlocking(false);
+            socket.connect(doorbell);
+            return false;
+        } catch (final ConnectException refused) {
+            return true;
+        }
+    }
+}
