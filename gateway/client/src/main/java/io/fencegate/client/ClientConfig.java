@@ -32,6 +32,7 @@ import org.agrona.concurrent.IdleStrategy;
  * @param writer settings of the client's writers
  * @param login as whom the client logs in at sequencer and gateway, where they ask for that
  * @param idleStrategies creates the strategies by which blocking calls wait for a response
+ * @param clientIdPolicy whether clients share {@code clientId}; {@link FencegateClient#clientId()} returns the id in use
  */
 public record ClientConfig(
         String aeronDirectoryName,
@@ -43,7 +44,8 @@ public record ClientConfig(
         long connectTimeoutNs,
         WriterConfig writer,
         Login login,
-        Supplier<IdleStrategy> idleStrategies) {
+        Supplier<IdleStrategy> idleStrategies,
+        ClientIdPolicy clientIdPolicy) {
     /** Egress channel where none is given: any free port of the loopback interface. */
     public static final String EGRESS_CHANNEL_DEFAULT = "aeron:udp?endpoint=localhost:0";
 
@@ -65,7 +67,7 @@ public record ClientConfig(
     /** How blocking calls wait by default: they spin and yield briefly, then sleep. */
     public static final Supplier<IdleStrategy> IDLE_STRATEGIES_DEFAULT = ResponseIdleStrategy::new;
 
-    /** Settings with the default idle strategy; the parameters are the record's components. */
+    /** Settings with an explicit clientId and the default idle strategy; the parameters are the record's components. */
     public ClientConfig(
             final String aeronDirectoryName,
             final long clientId,
@@ -86,7 +88,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 writer,
                 login,
-                IDLE_STRATEGIES_DEFAULT);
+                IDLE_STRATEGIES_DEFAULT,
+                ClientIdPolicy.EXPLICIT);
     }
 
     /** Checks the settings. */
@@ -97,13 +100,14 @@ public record ClientConfig(
         Objects.requireNonNull(writer, "writer");
         Objects.requireNonNull(login, "login");
         Objects.requireNonNull(idleStrategies, "idleStrategies");
+        Objects.requireNonNull(clientIdPolicy, "clientIdPolicy");
         if (connectTimeoutNs <= 0) {
             throw new IllegalArgumentException("a timeout is not positive: connectTimeoutNs=" + connectTimeoutNs);
         }
     }
 
     /**
-     * A client with a random clientId, the default timeouts, and neither sequencer nor gateway yet.
+     * Settings with a different random clientId for each client, the default timeouts, and neither sequencer nor gateway yet.
      *
      * @param aeronDirectoryName directory of the media driver
      * @return the settings
@@ -123,10 +127,12 @@ public record ClientConfig(
                 times,
                 CONNECT_TIMEOUT_DEFAULT_NS,
                 WriterConfig.DEFAULT,
-                Login.NONE);
+                Login.NONE,
+                IDLE_STRATEGIES_DEFAULT,
+                ClientIdPolicy.unique());
     }
 
-    /** Goes on as an earlier process of the same holder. @param id of that holder @return changed settings */
+    /** Makes every client of these settings act as one given holder. @param id of that holder @return changed settings */
     public ClientConfig withClientId(final long id) {
         return new ClientConfig(
                 aeronDirectoryName,
@@ -138,7 +144,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 writer,
                 login,
-                idleStrategies);
+                idleStrategies,
+                ClientIdPolicy.EXPLICIT);
     }
 
     /** Names the sequencer. @param endpoints of its nodes, {@code 0=host:port,…} @return changed settings */
@@ -164,7 +171,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 writer,
                 login,
-                idleStrategies);
+                idleStrategies,
+                clientIdPolicy);
     }
 
     /** Names the gateway. @param channel of its requests @return changed settings */
@@ -179,7 +187,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 writer,
                 login,
-                idleStrategies);
+                idleStrategies,
+                clientIdPolicy);
     }
 
     /**
@@ -218,7 +227,8 @@ public record ClientConfig(
                 connectNs,
                 writer,
                 login,
-                idleStrategies);
+                idleStrategies,
+                clientIdPolicy);
     }
 
     /** Sets up the writers. @param settings of each writer @return changed settings */
@@ -233,7 +243,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 settings,
                 login,
-                idleStrategies);
+                idleStrategies,
+                clientIdPolicy);
     }
 
     /**
@@ -260,7 +271,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 writer,
                 other,
-                idleStrategies);
+                idleStrategies,
+                clientIdPolicy);
     }
 
     /**
@@ -280,7 +292,8 @@ public record ClientConfig(
                 connectTimeoutNs,
                 writer,
                 login,
-                strategies);
+                strategies,
+                clientIdPolicy);
     }
 
     /** Longest time of a blocking call. @return in nanoseconds */

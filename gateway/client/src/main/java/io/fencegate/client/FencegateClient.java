@@ -70,12 +70,18 @@ public final class FencegateClient implements AutoCloseable {
     private final GatewayCalls gatewayCalls;
     private boolean isClosed;
 
-    private FencegateClient(final ClientConfig config) {
-        this.config = config;
-        this.link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs());
+    private FencegateClient(final ClientConfig shared) {
+        final boolean isSoleHolder = shared.clientIdPolicy() != ClientIdPolicy.EXPLICIT;
+        this.config = shared.withClientId(shared.clientIdPolicy().next(shared.clientId()));
+        this.link = new AeronLink(config.aeronDirectoryName(), config.connectTimeoutNs(), thread);
         this.leases = config.ingressEndpoints() == null
                 ? null
-                : new LeaseCalls(config.place(thread, this::onRenewed), config.times(), link, timer(this::pollGateway));
+                : new LeaseCalls(
+                        config.place(thread, this::onRenewed),
+                        config.times(),
+                        link,
+                        timer(this::pollGateway),
+                        isSoleHolder);
         this.gateway =
                 config.gatewayChannel() == null ? null : new GatewayLink(config, link, thread, timer(this::pollLeases));
         this.gatewayCalls = gateway == null ? null : new GatewayCalls(gateway);
@@ -83,7 +89,7 @@ public final class FencegateClient implements AutoCloseable {
 
     /**
      * A client of the media driver, sequencer and gateway that the settings name. The sessions with sequencer and
-     * gateway begin at first need.
+     * gateway begin at first need. Each client is its own holder, unless {@link ClientConfig#withClientId} was used.
      *
      * @param config the settings
      * @return the client
@@ -102,7 +108,11 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     private CallTimer timer(final IntSupplier aside) {
-        return new CallTimer(aside, config.idleStrategies().get());
+        final IntSupplier betweenPolls = () -> {
+            thread.onQuiescent();
+            return aside.getAsInt();
+        };
+        return new CallTimer(betweenPolls, config.idleStrategies().get());
     }
 
     private void onRenewed(final Grant renewed) {
@@ -128,8 +138,8 @@ public final class FencegateClient implements AutoCloseable {
      * @throws io.fencegate.client.error.LeaseLostException if it came free, and ended again before this client knew
      * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses for another reason
      * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time, or this thread was
-     *     interrupted: the wait is given up; a lease that was granted all the same ends with its time, unless this client
-     *     acquires it again
+     *     interrupted: the wait is cancelled. A grant that races with an interrupt is either returned or released. One
+     *     that is made after a timeout ends with its TTL, unless this client acquires it again
      */
     public Lease acquire(final String resource, final Duration ttl, final Duration wait) {
         return leases().acquire(resource, ttl.toMillis(), wait.toMillis());
@@ -150,7 +160,7 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Ends a lease; it throws what {@link #renew} does.
+     * Ends a lease; it throws what {@link #renew} does. An interrupt does not end this call, and the flag is preserved.
      *
      * @param grant of the lease; its holder may be another process than this one
      */
@@ -389,14 +399,21 @@ public final class FencegateClient implements AutoCloseable {
         return gateway;
     }
 
-    /** Ends the sessions in good order. Leases run on until they are released or their time ends. */
+    /**
+     * Ends the sessions, after waiting up to three seconds for unanswered releases and interrupted acquires. Other leases
+     * run on until they are released or expire. The interrupt flag is preserved.
+     */
     @Override
     public void close() {
         thread.enterAlone();
+        final boolean wasInterrupted = Thread.interrupted();
         try {
             isClosed = true;
             CloseHelper.quietCloseAll(gateway, leases, link);
         } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
             thread.exit(true);
         }
     }

@@ -31,7 +31,8 @@ public final class Healer {
     }
 
     /**
-     * Heals a lease, and waits for it: four commands to the sequencer, each with the time of a call.
+     * Heals a lease, and waits for it: four commands to the sequencer, each with the time of a call. Once the old lease is
+     * being released, an interrupt does not end the call; the flag is preserved.
      *
      * @param grant of the lease; its holder may be another process than this one
      * @param refusal with which a gateway refused to open that grant's resource
@@ -46,7 +47,7 @@ public final class Healer {
         engine.thread().enterAlone();
         try {
             final PendingHeal pending = begin(grant, refusal);
-            engine.await(pending);
+            engine.waits().heal(pending);
             return pending.lease();
         } finally {
             engine.thread().exit(true);

@@ -62,9 +62,27 @@ public final class LeaseCalls implements AutoCloseable {
      * @param timer of the calls that block
      */
     public LeaseCalls(final Place place, final CallTimes times, final AeronLink link, final CallTimer timer) {
+        this(place, times, link, timer, false);
+    }
+
+    /**
+     * Calls that connect at first need.
+     *
+     * @param place where the sequencer is
+     * @param times of the calls
+     * @param link to the media driver
+     * @param timer of the calls that block
+     * @param isSoleHolder whether no other client acquires with this clientId
+     */
+    public LeaseCalls(
+            final Place place,
+            final CallTimes times,
+            final AeronLink link,
+            final CallTimer timer,
+            final boolean isSoleHolder) {
         this.clientId = place.clientId();
         this.access = new AccessCalls(this, place.clientId());
-        this.engine = new LeaseEngine(place, times, link, timer);
+        this.engine = new LeaseEngine(place, times, link, timer, isSoleHolder);
     }
 
     /** Acquires a lease. @param resource its name @param ttlMs of the lease @param waitMs in the queue @return the lease */
@@ -72,17 +90,10 @@ public final class LeaseCalls implements AutoCloseable {
         engine.thread().enterAlone();
         try {
             final LeaseCommand acquire = newAcquire(resource, ttlMs, waitMs);
-            final PendingLease pending = begin(acquire);
-            try {
-                engine.await(pending, acquire);
-            } finally {
-                if (!pending.isDone()) {
-                    pending.cancel();
-                    // Nobody may poll this client for a while.
-                    pending.farewell();
-                }
+            if (Thread.currentThread().isInterrupted()) {
+                throw engine.unreachable(acquire);
             }
-            final Lease lease = pending.lease();
+            final Lease lease = engine.waits().acquire(begin(acquire));
             engine.onRenewed(lease.grant());
             return lease;
         } finally {
@@ -109,6 +120,9 @@ public final class LeaseCalls implements AutoCloseable {
         engine.checkCount(PendingLease.class, LeaseEngine.PENDING_MAX);
         final PendingLease pending = new PendingLease(engine, acquire);
         engine.begin(acquire);
+        if (engine.onAcquire(acquire.resource())) {
+            pending.share();
+        }
         engine.add(pending);
         return pending;
     }

@@ -13,6 +13,7 @@ import io.fencegate.client.sequencer.SequencerConnection;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RequestIds;
+import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseSession;
@@ -40,8 +41,6 @@ final class LeaseEngine implements AutoCloseable {
     /** Most acquires and releases under way. */
     static final int PENDING_MAX = 256;
 
-    private static final int HEAL_CALLS_MAX = 4;
-
     /** Most heals under way. */
     static final int HEALS_MAX = 64;
 
@@ -60,6 +59,9 @@ final class LeaseEngine implements AutoCloseable {
 
     private final CommandPublisher publisher = new CommandPublisher();
     private final List<LeaseTask> tasks = new ArrayList<>();
+    private final Keepers keepers = new Keepers();
+    private final AbandonedAcquires abandoned;
+    private final LeaseWaits waits;
     private final LeaseSession session;
     private final SequencerConnection connection;
     private final AeronLink link;
@@ -74,7 +76,14 @@ final class LeaseEngine implements AutoCloseable {
     private boolean hasBegun;
     private Throwable thrown;
 
-    LeaseEngine(final LeaseCalls.Place place, final CallTimes times, final AeronLink link, final CallTimer timer) {
+    LeaseEngine(
+            final LeaseCalls.Place place,
+            final CallTimes times,
+            final AeronLink link,
+            final CallTimer timer,
+            final boolean isSoleHolder) {
+        this.abandoned = new AbandonedAcquires(this, isSoleHolder);
+        this.waits = new LeaseWaits(this, timer);
         final SplittableRandom random = new SplittableRandom(place.chance());
         this.jitter = bound -> bound <= 0 ? 0 : random.nextLong(bound + 1);
         this.session = new LeaseSession(times);
@@ -108,6 +117,7 @@ final class LeaseEngine implements AutoCloseable {
         }
         session.settle(nowNs);
         workCount += runTasks(realNs, nowNs);
+        abandoned.work();
         if (connection.isConnected()) {
             workCount += send(realNs, nowNs);
         }
@@ -138,7 +148,7 @@ final class LeaseEngine implements AutoCloseable {
             final LeaseTask task = tasks.get(i);
             workCount += task.work(realNs, nowNs);
             if (task.isOver()) {
-                tasks.remove(task);
+                remove(task);
             }
         }
         return workCount;
@@ -174,17 +184,46 @@ final class LeaseEngine implements AutoCloseable {
                 command,
                 times.attemptTimeoutNs(),
                 timer.nowNs() + times.callTimeoutNs() + Math.min(waitNs, WAIT_MAX_NS));
+        keepers.onBegun(command);
     }
 
     /** Begins a command that is repeated until it is answered or forgotten. */
     void beginEndless(final LeaseCommand command, final long attemptNs) {
         hasBegun = true;
         session.begin(command, Math.min(attemptNs, times.attemptTimeoutNs()), LeaseCommand.NO_DEADLINE);
+        keepers.onBegun(command);
     }
 
     void add(final LeaseTask task) {
         hasBegun = true;
         tasks.add(task);
+        if (task instanceof LeaseKeeper keeper) {
+            keepers.add(keeper, session);
+        }
+    }
+
+    void remove(final LeaseTask task) {
+        tasks.remove(task);
+        if (task instanceof LeaseKeeper keeper) {
+            keepers.remove(keeper);
+        }
+    }
+
+    /** An acquire begins. Returns whether another caller may receive the same grant. */
+    boolean onAcquire(final String resource) {
+        abandoned.onAcquire(resource);
+        boolean isShared = false;
+        for (final LeaseTask task : tasks) {
+            if (task instanceof PendingLease other
+                    && !other.isAbandoned()
+                    && other.resource().equals(resource)) {
+                other.share();
+                isShared = true;
+            } else if (task instanceof PendingHeal heal && heal.resource().equals(resource)) {
+                isShared = true;
+            }
+        }
+        return isShared;
     }
 
     /** Checks a limit on tasks of one kind. */
@@ -199,57 +238,8 @@ final class LeaseEngine implements AutoCloseable {
         }
     }
 
-    /** Waits, within a blocking call, until a command is answered or its time is over. */
-    void await(final LeaseCommand command) {
-        if (!await(command::isDone, times.callTimeoutNs())) {
-            session.forget(command);
-            throw unreachable(command);
-        }
-        if (command.isTimedOut()) {
-            throw unreachable(command);
-        }
-    }
-
-    /** Waits, within a blocking call, until an acquire has ended. */
-    void await(final PendingLease pending, final LeaseCommand acquire) {
-        if (!await(pending::isOver, times.callTimeoutNs())) {
-            throw unreachable(acquire);
-        }
-    }
-
-    /** Waits, within a blocking call, until a heal has ended: each of its commands ends in its time. */
-    void await(final PendingHeal heal) {
-        try {
-            if (!await(heal::isOver, HEAL_CALLS_MAX * times.callTimeoutNs())) {
-                throw unreachable(heal.command());
-            }
-        } finally {
-            if (!heal.isOver()) {
-                // Nobody would receive the lease.
-                tasks.remove(heal);
-                session.forget(heal.command());
-            }
-        }
-    }
-
-    /** Lets everything under way go on until something is over. Returns false if the thread was interrupted before. */
-    private boolean await(final BooleanSupplier isOver, final long timeoutNs) {
-        timer.begin(timeoutNs);
-        while (!isOver.getAsBoolean()) {
-            final int workCount = pollFor(isOver);
-            if (isOver.getAsBoolean()) {
-                return true;
-            }
-            if (Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-            timer.idle(workCount);
-        }
-        return true;
-    }
-
     /** What a listener throws must not hide what the call has got: the next poll throws it then. */
-    private int pollFor(final BooleanSupplier isOver) {
+    int pollFor(final BooleanSupplier isOver) {
         try {
             return poll();
         } catch (final RuntimeException | Error ex) {
@@ -274,7 +264,7 @@ final class LeaseEngine implements AutoCloseable {
         thread.enterAlone();
         try {
             begin(command);
-            await(command);
+            waits.command(command);
             return command.answer();
         } finally {
             thread.exit(true);
@@ -288,7 +278,7 @@ final class LeaseEngine implements AutoCloseable {
                 + command.kind() + " resource=" + command.resource() + " callTimeoutMs="
                 + TimeUnit.NANOSECONDS.toMillis(times.callTimeoutNs());
         final boolean isInterrupted = Thread.currentThread().isInterrupted();
-        if (isInterrupted) {
+        if (isInterrupted && !command.isTimedOut()) {
             return new NotReachableException(
                     "The thread was interrupted: " + facts + ". The call may be made again.", null);
         }
@@ -322,6 +312,14 @@ final class LeaseEngine implements AutoCloseable {
         }
     }
 
+    LeaseWaits waits() {
+        return waits;
+    }
+
+    AbandonedAcquires abandoned() {
+        return abandoned;
+    }
+
     LeaseSession session() {
         return session;
     }
@@ -349,14 +347,36 @@ final class LeaseEngine implements AutoCloseable {
 
     @Override
     public void close() {
+        if (!hasBegun) {
+            return;
+        }
         for (final LeaseTask task : tasks) {
             if (task instanceof PendingLease pending) {
                 pending.farewell();
-            } else if (task instanceof PendingRelease release) {
-                release.farewell();
             }
         }
-        tasks.clear();
-        connection.close();
+        try {
+            finishReleases();
+        } finally {
+            hasBegun = false;
+            tasks.clear();
+            connection.close();
+        }
+    }
+
+    /** Drops everything else first, so that closing acquires nothing and calls no listener. */
+    private void finishReleases() {
+        tasks.removeIf(task -> !(task instanceof PendingLease pending && pending.isAbandoned()));
+        for (int i = session.size() - 1; i >= 0; i--) {
+            final LeaseCommand command = session.command(i);
+            final boolean isCleanUp = command.kind() == CommandKind.RELEASE
+                    || command.kind() == CommandKind.CANCEL_WAIT
+                    || abandoned.concerns(command.resource());
+            if (!isCleanUp) {
+                session.forget(command);
+            }
+        }
+        thrown = null;
+        waits.beforeClose(() -> abandoned.isEmpty() && !session.isReleasing());
     }
 }

@@ -56,7 +56,14 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
             workCount++;
             news = isClosed ? KeeperNews.NONE : session.news(realNs);
         }
+        if (session.loss() != null) {
+            stop();
+        }
         return workCount;
+    }
+
+    void observe(final LeaseCommand command, final long realNs) {
+        session.observe(command, realNs);
     }
 
     private void tell(final KeeperNews news, final long realNs) {
@@ -84,9 +91,13 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
         return !isOver();
     }
 
-    /** Whether the sequencer's last word on the lease covers the present, by this process's clock. @return true if so */
+    /**
+     * Whether the lease is known to be held now, by this process's clock.
+     *
+     * @return false also once this keeper is closed, or its client has begun to release or revoke the lease
+     */
     public boolean isConfirmed() {
-        return session.isConfirmed(System.nanoTime());
+        return !isClosed && session.isConfirmed(System.nanoTime());
     }
 
     /** How the lease was lost. @return null as long as it is not */

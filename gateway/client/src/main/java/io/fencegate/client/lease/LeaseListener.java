@@ -25,7 +25,8 @@ public interface LeaseListener {
     /**
      * The lease's time has passed, by this process's clock, since the command that the sequencer confirmed last was
      * sent: the lease may be held or not. That may be so from the start, if the lease was got slowly or is kept late. It
-     * is still tried; {@link #onRenewed} or {@link #onLost} follows once the sequencer is heard.
+     * is also called when this client begins to release or revoke the lease.
+     * Renewal is still tried; {@link #onRenewed} or {@link #onLost} follows once the sequencer is heard.
      *
      * @param lease as last confirmed
      */

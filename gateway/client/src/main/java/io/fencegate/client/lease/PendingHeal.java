@@ -26,7 +26,13 @@ public final class PendingHeal implements LeaseTask {
         final HealState before = session.state();
         final LeaseCommand next = session.next();
         if (next != null) {
+            if (session.state() == HealState.ACQUIRING) {
+                engine.onAcquire(resource());
+            }
             engine.begin(next);
+        }
+        if (session.state() == HealState.HEALED) {
+            engine.abandoned().onDelivered(session.grant().token());
         }
         if (session.state() == HealState.TIMED_OUT && unreachable == null) {
             unreachable = engine.unreachable(session.command());
@@ -73,6 +79,11 @@ public final class PendingHeal implements LeaseTask {
     /** Resource whose lease is healed. @return its name */
     public String resource() {
         return session.refused().resource();
+    }
+
+    /** Whether the old lease may be gone, so that stopping now could lose the ticket of the new one. */
+    boolean isCommitted() {
+        return session.state() != HealState.DESCRIBING && session.state() != HealState.RAISING;
     }
 
     LeaseCommand command() {

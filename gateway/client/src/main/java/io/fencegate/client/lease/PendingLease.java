@@ -15,6 +15,8 @@ public final class PendingLease implements LeaseTask {
     private final LeaseEngine engine;
     private final AcquireSession session;
     private FencegateException unreachable;
+    private boolean isAbandoned;
+    private boolean isShared;
 
     PendingLease(final LeaseEngine engine, final LeaseCommand acquire) {
         this.engine = engine;
@@ -37,6 +39,9 @@ public final class PendingLease implements LeaseTask {
         }
         if (session.isDone()) {
             engine.session().forget(session.acquire());
+            if (session.state() == AcquireSession.State.GRANTED && !isAbandoned) {
+                engine.abandoned().onDelivered(session.grant().token());
+            }
             if (session.state() == AcquireSession.State.TIMED_OUT && unreachable == null) {
                 unreachable = engine.unreachable(session.acquire());
             }
@@ -103,6 +108,36 @@ public final class PendingLease implements LeaseTask {
         } finally {
             engine.thread().exit(isOutermost);
         }
+    }
+
+    AcquireSession session() {
+        return session;
+    }
+
+    /** Another acquire of the resource overlaps this one, and may receive the same grant. */
+    void share() {
+        isShared = true;
+    }
+
+    /** Whether it ended with a lease that runs for the TTL that was asked for. */
+    boolean isGrantedInFull() {
+        return session.state() == AcquireSession.State.GRANTED
+                && !session.outcome().mustRenew();
+    }
+
+    /** No caller will receive the outcome. */
+    void abandon(final long tokenHighestBefore) {
+        isAbandoned = true;
+        session.giveUp();
+        // Nobody may poll this client for a while.
+        farewell();
+        if (!isShared) {
+            engine.abandoned().add(this, tokenHighestBefore);
+        }
+    }
+
+    boolean isAbandoned() {
+        return isAbandoned;
     }
 
     void farewell() {

@@ -35,12 +35,6 @@ public final class PendingRelease implements LeaseTask {
         return release.isDone();
     }
 
-    void farewell() {
-        if (!isOver()) {
-            engine.farewell(release);
-        }
-    }
-
     /** Whether the outcome is known. @return true from then on */
     public boolean isDone() {
         return release.isDone();

@@ -3,7 +3,10 @@ package io.fencegate.client.session.lease;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +30,7 @@ public final class KeeperSession {
 
     private static final int JITTER_PARTS = 10;
 
+    private final List<LeaseCommand> observed = new ArrayList<>();
     private final Jitter jitter;
     private final long ttlNs;
     private Grant grant;
@@ -35,6 +39,7 @@ public final class KeeperSession {
     private LeaseCommand renew;
     private long confirmedUntilNs;
     private long renewAtNs;
+    private boolean isRenewalOvertaken;
     private boolean isRenewedNews;
     private boolean isDangerTold;
     private boolean isUnconfirmedTold;
@@ -74,8 +79,75 @@ public final class KeeperSession {
         if (loss != null || renew != null || nowNs - renewAtNs < 0) {
             return null;
         }
+        isRenewalOvertaken = isShortening();
         renew = LeaseCommand.renew(requestIds.next(), grant, grant.ttlMs());
         return renew;
+    }
+
+    /**
+     * Takes account of another command of this client. One that may end or shorten the lease limits the confirmed time at
+     * once, because the sequencer may apply it long before its response arrives.
+     *
+     * @param command of any kind, for any lease
+     * @param nowNs the time
+     */
+    public void observe(final LeaseCommand command, final long nowNs) {
+        if (command == renew || !concernsLease(command)) {
+            return;
+        }
+        observed.add(command);
+        if (shortens(command)) {
+            final long sentNs = command.pace().isSent() ? command.pace().firstSentNs() : nowNs;
+            final long untilNs = sentNs + TimeUnit.MILLISECONDS.toNanos(Math.max(0, command.ttlMs()));
+            confirmedUntilNs += Math.min(0, untilNs - confirmedUntilNs);
+            isRenewalOvertaken = true;
+            isRenewedNews = false;
+        }
+    }
+
+    private boolean concernsLease(final LeaseCommand command) {
+        final boolean isSameHolder = command.clientId() == grant.clientId();
+        final boolean isSameGrant = switch (command.kind()) {
+            case ACQUIRE -> isSameHolder;
+            case RENEW, RELEASE -> isSameHolder && command.token() == grant.token();
+            case REVOKE -> command.token() == grant.token();
+            default -> false;
+        };
+        return isSameGrant && command.resource().equals(grant.resource());
+    }
+
+    /** The TTL of a release or a revoke is 0. */
+    private boolean shortens(final LeaseCommand command) {
+        return command.ttlMs() < grant.ttlMs();
+    }
+
+    private boolean isShortening() {
+        for (int i = 0; i < observed.size(); i++) {
+            if (shortens(observed.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void takeObservedAnswers(final long nowNs) {
+        for (int i = observed.size() - 1; i >= 0 && loss == null; i--) {
+            if (!observed.get(i).isInFlight()) {
+                onObservedEnded(observed.remove(i), nowNs);
+            }
+        }
+    }
+
+    private void onObservedEnded(final LeaseCommand command, final long nowNs) {
+        final LeaseVerdict verdict = command.answer().verdict();
+        if (verdict == LeaseVerdict.RELEASED || verdict == LeaseVerdict.REVOKED) {
+            final LeaseEnd end = verdict == LeaseVerdict.RELEASED ? LeaseEnd.RELEASED : LeaseEnd.REVOKED;
+            loss = new LeaseLoss(grant.resource(), grant.token(), end, 0, 0);
+        } else if (verdict == LeaseVerdict.LEASE_LOST && command.kind() != CommandKind.ACQUIRE) {
+            onLost(command.answer());
+        } else if (shortens(command)) {
+            renewAtNs = nowNs;
+        }
     }
 
     /** How long the first attempt of a renewal waits for its answer, at most. @return in nanoseconds, with jitter */
@@ -115,13 +187,17 @@ public final class KeeperSession {
     }
 
     private void takeAnswer(final long nowNs) {
-        if (renew == null || !renew.isDone()) {
+        takeObservedAnswers(nowNs);
+        if (loss != null || renew == null || !renew.isDone()) {
             return;
         }
         final LeaseCommand answered = renew;
         renew = null;
         final LeaseVerdict verdict = answered.answer().verdict();
-        if (verdict == LeaseVerdict.RENEWED) {
+        if (verdict == LeaseVerdict.RENEWED && isRenewalOvertaken) {
+            // It confirms nothing: the other command may have been applied after it.
+            renewAtNs = isShortening() ? nowNs + attemptNs() : nowNs;
+        } else if (verdict == LeaseVerdict.RENEWED) {
             onRenewed(answered, nowNs);
         } else if (verdict == LeaseVerdict.LEASE_LOST || verdict == LeaseVerdict.NOT_ALLOWED && !isConfirmed(nowNs)) {
             // Who may not renew is told nothing of the lease, and it ends with its time.

@@ -36,6 +36,7 @@ public final class LeaseCommand {
     private SequencerLimits limits;
 
     private boolean isTimedOut;
+    private boolean isForgotten;
 
     private LeaseCommand(final CommandKind kind, final long clientId, final long requestId, final String resource) {
         this(kind, clientId, requestId, resource, 0, 0, 0);
@@ -342,6 +343,15 @@ public final class LeaseCommand {
     /** When it is sent. @return its pace */
     public CommandPace pace() {
         return pace;
+    }
+
+    void onForgotten() {
+        isForgotten = true;
+    }
+
+    /** Whether it may still be sent or answered. @return false once it is done, or its session has dropped it */
+    public boolean isInFlight() {
+        return !isForgotten && !isDone();
     }
 
     void onTimedOut() {

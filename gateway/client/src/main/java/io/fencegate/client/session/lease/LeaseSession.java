@@ -44,6 +44,11 @@ public final class LeaseSession {
         return commands.size() >= COMMANDS_MAX;
     }
 
+    /** Whether a release awaits its response. @return true if so */
+    public boolean isReleasing() {
+        return commands.stream().anyMatch(command -> command.kind() == CommandKind.RELEASE);
+    }
+
     /** How many commands are under way. @return count */
     public int size() {
         return commands.size();
@@ -82,7 +87,9 @@ public final class LeaseSession {
 
     /** Nothing more is done for a command: answers to it are passed over. @param command under way, or not */
     public void forget(final LeaseCommand command) {
-        commands.remove(command);
+        if (commands.remove(command)) {
+            command.onForgotten();
+        }
     }
 
     /** Adds a watch: it is told of its events. @param watch that begins */
