@@ -34,14 +34,25 @@ final class Spawned implements AutoCloseable {
 
     static Spawned start(final Path directory, final Map<String, String> variables, final String... args)
             throws IOException {
-        final List<String> command = new ArrayList<>();
+        return startUnder(List.of(), System.getProperty("java.class.path"), directory, variables, args);
+    }
+
+    /** Starts the JVM through a wrapper that execs it, such as setpriv. */
+    static Spawned startUnder(
+            final List<String> wrapper,
+            final String classPath,
+            final Path directory,
+            final Map<String, String> variables,
+            final String... args)
+            throws IOException {
+        final List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         for (final String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
             if (!flag.startsWith("-javaagent") && !flag.startsWith("-agent")) {
                 command.add(flag);
             }
         }
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Fencegate.class.getName()));
+        command.addAll(List.of("-cp", classPath, Fencegate.class.getName()));
         command.addAll(List.of(args));
         final Path err = Files.createTempFile(directory, "err", ".log");
         final ProcessBuilder builder = new ProcessBuilder(command).redirectError(err.toFile());

@@ -18,6 +18,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import io.fencegate.core.grant.Grant;
@@ -25,6 +26,7 @@ import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -322,6 +324,14 @@ public abstract class CallCommand implements Callable<Integer> {
                 ? !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
                 : !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
         if (!known) {
+            final Optional<String> denial =
+                    FileAccess.denial(StateDirectory.endpointsFile(options.directory(terminal)), AccessMode.READ);
+            if (denial.isPresent()) {
+                throw new CommandException(
+                        ExitCode.NOT_REACHABLE,
+                        "permission denied on the endpoints file: " + denial.get()
+                                + "; give this user read access, or name the system with --sequencer and --gateway");
+            }
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
                     "no system runs in dir=" + options.directory(terminal)

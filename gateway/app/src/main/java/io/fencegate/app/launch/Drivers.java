@@ -7,10 +7,13 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.app.config.HostSettings;
 import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.sequencer.driver.SoundReceiveEndpoint;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.IoUtil;
 
 /**
@@ -60,9 +63,18 @@ public final class Drivers {
                     .dirDeleteOnStart(isOurs)
                     .dirDeleteOnShutdown(true)
                     .warnIfDirectoryExists(false);
+            ClockStepGuard.install(context);
+            final Optional<DriverGroup> group =
+                    configuration.get(HostSettings.DRIVER_GROUP).map(DriverGroup::new);
+            final Optional<DriverLogs.Overflow> overflow =
+                    isOurs ? SharedMemory.of(configuration).driverOverflow(directory) : Optional.empty();
+            final Optional<DriverLogs> logs = group.isPresent() || overflow.isPresent()
+                    ? Optional.of(DriverLogs.install(context, group, overflow))
+                    : Optional.empty();
             final MediaDriver driver = assembly.add(
                     MediaDriver.launch(DriverThreads.sleepUntilWoken(DriverThreads.pin(threads, context))));
             SharedMemory.protect(aeronDirectory);
+            logs.ifPresent(DriverLogs::onLaunched);
             return driver;
         } catch (final ActiveDriverException active) {
             throw new CommandException(
@@ -80,15 +92,12 @@ public final class Drivers {
      * @throws CommandException USAGE if there is no space
      */
     public static MediaDriver launchOwn(final Configuration configuration) {
-        final Path aeronDirectory = SharedMemory.of(configuration).command();
-        SharedMemory.require(List.of(aeronDirectory));
+        final MediaDriver.Context context = SharedMemory.of(configuration).command();
+        final Path aeronDirectory = Path.of(context.aeronDirectoryName());
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> IoUtil.delete(aeronDirectory.toFile(), true), "remove-driver-folder"));
-        final MediaDriver driver = EmbeddedDriver.launch(SoundReceiveEndpoint.with(new MediaDriver.Context())
-                .aeronDirectoryName(aeronDirectory.toString())
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true));
+        final MediaDriver driver = EmbeddedDriver.launch(SoundReceiveEndpoint.with(context));
         SharedMemory.protect(aeronDirectory);
         return driver;
     }

@@ -6,6 +6,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.client.link.ClientDriverDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,8 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -38,6 +39,9 @@ public final class SharedMemory {
 
     /** Logs of some clients' requests and answers, or of a node's traffic with the others. */
     private static final long LOGS_LENGTH = 16 * MIB;
+
+    /** A file system below this size, such as a container's default of 64 MiB, is kept for the gateway and its clients. */
+    private static final long SMALL_LENGTH = 256 * MIB;
 
     private final Path parent;
 
@@ -69,12 +73,13 @@ public final class SharedMemory {
 
     /**
      * Where the nodes of a sequencer within one process keep theirs: the path to which each node's number is added.
+     * If shared memory is small, it is in the system's directory.
      *
      * @param directory of the sequencer
      * @return the path without {@code -node0}
      */
     public Path embeddedNodes(final Path directory) {
-        return parent.resolve("fencegate-sequencer-" + crc(directory));
+        return (isSmall(parent) ? overflow(directory) : parent).resolve("fencegate-sequencer-" + crc(directory));
     }
 
     /**
@@ -88,13 +93,20 @@ public final class SharedMemory {
         return parent.resolve("fencegate-node" + node + "-" + crc(directory));
     }
 
-    /**
-     * Where the driver of one command keeps its buffers.
-     *
-     * @return a folder of a name that nothing else has
-     */
-    Path command() {
-        return parent.resolve("fencegate-command-" + UUID.randomUUID());
+    /** Where a system's driver puts logs once it has mapped half of the shared memory; empty unless that is small. */
+    Optional<DriverLogs.Overflow> driverOverflow(final Path directory) {
+        final Path logs = overflow(StateDirectory.sequencer(directory)).resolve("driver");
+        return isSmall(parent)
+                ? Optional.of(new DriverLogs.Overflow(logs, parent.toFile().getTotalSpace() / 2))
+                : Optional.empty();
+    }
+
+    /** Configures the driver of one command, and checks that it has room. */
+    MediaDriver.Context command() {
+        prepare(parent);
+        final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
+        require(List.of(Path.of(context.aeronDirectoryName())), context);
+        return context;
     }
 
     /**
@@ -104,9 +116,39 @@ public final class SharedMemory {
      * @return in the order of their names
      */
     public List<Path> nodes(final Path directory) {
+        return Stream.of(parent, overflow(directory))
+                .distinct()
+                .flatMap(place -> nodesIn(place, directory).stream())
+                .toList();
+    }
+
+    private static Path overflow(final Path sequencerDirectory) {
+        return sequencerDirectory.toAbsolutePath().resolveSibling("buffers");
+    }
+
+    private static boolean isSmall(final Path place) {
+        if (Files.notExists(place) && place.getParent() != null) {
+            return isSmall(place.getParent());
+        }
+        final long length = place.toFile().getTotalSpace();
+        return length > 0 && length < SMALL_LENGTH;
+    }
+
+    /** Frees what killed clients left. On a small file system, lowers Aeron's defaults for the drivers of this process. */
+    private static void prepare(final Path place) {
+        ClientDriverDirectories.reclaim(place);
+        if (isSmall(place)) {
+            System.getProperties()
+                    .putIfAbsent(io.aeron.driver.Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME, "1m");
+            System.getProperties()
+                    .putIfAbsent(io.aeron.driver.Configuration.LOW_FILE_STORE_WARNING_THRESHOLD_PROP_NAME, "8m");
+        }
+    }
+
+    private static List<Path> nodesIn(final Path place, final Path directory) {
         final String crc = crc(directory);
         final Pattern ours = Pattern.compile("fencegate-sequencer-" + crc + "-node\\d|fencegate-node\\d-" + crc);
-        try (Stream<Path> entries = Files.list(parent)) {
+        try (Stream<Path> entries = Files.list(place)) {
             return entries.filter(entry ->
                             ours.matcher(entry.getFileName().toString()).matches())
                     .sorted()
@@ -124,7 +166,12 @@ public final class SharedMemory {
      * @throws CommandException USAGE if there is not enough space, with what is needed and what is free
      */
     public static void require(final List<Path> aeronDirectories) {
-        final long needed = aeronDirectories.size() * driverLength();
+        prepare(aeronDirectories.get(0).getParent());
+        require(aeronDirectories, new MediaDriver.Context());
+    }
+
+    private static void require(final List<Path> aeronDirectories, final MediaDriver.Context context) {
+        final long needed = aeronDirectories.size() * driverLength(context);
         final Path place = aeronDirectories.get(0).getParent();
         try {
             Files.createDirectories(place);
@@ -197,8 +244,7 @@ public final class SharedMemory {
     }
 
     /** What a driver takes at its start, and room for logs. */
-    private static long driverLength() {
-        final MediaDriver.Context context = new MediaDriver.Context();
+    private static long driverLength(final MediaDriver.Context context) {
         final int values = context.counterValuesBufferLength();
         return CncFileDescriptor.META_DATA_LENGTH
                 + context.conductorBufferLength()

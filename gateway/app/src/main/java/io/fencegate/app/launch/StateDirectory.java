@@ -22,6 +22,7 @@ import java.nio.file.StandardOpenOption;
  *   DIR/endpoints.properties   how to reach it; only while it runs
  *   DIR/seal.key               made at the first start, readable by its owner only
  *   DIR/sequencer/             the sequencer's logs and snapshots
+ *   DIR/buffers/               media driver files that a small shared memory has no room for; only while it runs
  *   DIR/journal/               the gateway's journal: what `audit` reads
  *   DIR/journal.begun          there once the gateway had a journal: from then on a missing one is one that is gone
  * </pre>

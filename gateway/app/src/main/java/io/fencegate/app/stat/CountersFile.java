@@ -1,19 +1,25 @@
 package io.fencegate.app.stat;
 
 import io.aeron.CncFileDescriptor;
-import io.aeron.CommonContext;
 import io.aeron.exceptions.AeronException;
+import io.fencegate.client.link.FileAccess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.errors.ErrorLogReader;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
@@ -51,6 +57,11 @@ final class CountersFile implements AutoCloseable {
 
     private static final long DRIVER_TIMEOUT_MS = 10_000;
 
+    /** A driver writes a heartbeat every second. */
+    private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(2500);
+
+    private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final MappedByteBuffer mapped;
     private final CountersReader counters;
     private final AtomicBuffer errors;
@@ -73,6 +84,10 @@ final class CountersFile implements AutoCloseable {
      */
     static CountersFile open(final Path aeronDirectory) throws IOException {
         final File file = aeronDirectory.resolve(CncFileDescriptor.CNC_FILE).toFile();
+        final Optional<String> denial = FileAccess.denial(file.toPath(), AccessMode.READ);
+        if (denial.isPresent()) {
+            throw new AccessDeniedException("permission denied: " + denial.get());
+        }
         if (!file.exists() || file.length() < CncFileDescriptor.META_DATA_LENGTH) {
             return null;
         }
@@ -83,8 +98,7 @@ final class CountersFile implements AutoCloseable {
         mapped.order(ByteOrder.nativeOrder());
         try {
             final DirectBuffer metaData = CncFileDescriptor.createMetaDataBuffer(mapped);
-            if (CncFileDescriptor.isCncFileLengthSufficient(metaData, mapped.capacity())
-                    && CommonContext.isDriverActive(DRIVER_TIMEOUT_MS, ignored -> {}, mapped)) {
+            if (CncFileDescriptor.isCncFileLengthSufficient(metaData, mapped.capacity()) && isAlive(mapped, metaData)) {
                 return new CountersFile(
                         mapped,
                         new CountersReader(
@@ -99,6 +113,33 @@ final class CountersFile implements AutoCloseable {
         }
         BufferUtil.free(mapped);
         return null;
+    }
+
+    /** A node's clock ignores steps of the wall clock, so a heartbeat that looks stale is watched for a change. */
+    private static boolean isAlive(final MappedByteBuffer mapped, final DirectBuffer metaData) {
+        final int version = metaData.getInt(CncFileDescriptor.cncVersionOffset(0));
+        if (version == 0) {
+            return false;
+        }
+        CncFileDescriptor.checkVersion(version);
+        final ManyToOneRingBuffer commands =
+                new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(mapped, metaData));
+        final long heartbeatMs = commands.consumerHeartbeatTime();
+        if (Math.abs(System.currentTimeMillis() - heartbeatMs) <= DRIVER_TIMEOUT_MS) {
+            return true;
+        }
+        if (heartbeatMs <= 0
+                || ProcessHandle.of(CncFileDescriptor.pid(metaData)).isEmpty()) {
+            return false;
+        }
+        final long deadlineNs = System.nanoTime() + WATCH_NS;
+        while (commands.consumerHeartbeatTime() == heartbeatMs) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(WATCH_INTERVAL_NS);
+        }
+        return commands.consumerHeartbeatTime() > 0;
     }
 
     /** The driver's process. @return its id */

@@ -13,6 +13,7 @@ import io.fencegate.storage.GatewayErrors;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.LineState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -68,7 +69,11 @@ final class RunningRoles {
     List<RoleStat> read() {
         final List<RoleStat> roles = new ArrayList<>();
         readDriver(roles);
-        roles.addAll(readNodes());
+        // A group that shares the gateway's driver has no access to the nodes.
+        roles.addAll(readEach(
+                roles.isEmpty()
+                        ? nodes
+                        : nodes.stream().filter(Files::isExecutable).toList()));
         return roles;
     }
 
@@ -79,8 +84,12 @@ final class RunningRoles {
      * @throws CommandException USAGE if a file cannot be read
      */
     List<RoleStat> readNodes() {
+        return readEach(nodes);
+    }
+
+    private static List<RoleStat> readEach(final List<Path> directories) {
         final List<RoleStat> roles = new ArrayList<>();
-        for (final Path node : nodes) {
+        for (final Path node : directories) {
             try (CountersFile counters = CountersFile.open(node)) {
                 if (counters != null) {
                     roles.add(NodeCounters.read(node, counters));

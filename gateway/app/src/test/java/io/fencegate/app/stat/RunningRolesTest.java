@@ -10,7 +10,10 @@ import io.aeron.driver.ThreadingMode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
+import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.storage.GatewayErrors;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,16 @@ class RunningRolesTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void aDriverWhoseClockDiffersFromTheWallClockIsRunning() throws IOException {
+        try (MediaDriver driver = EmbeddedDriver.launch(ClientDriverDirectories.newContext(directory)
+                        .timerIntervalNs(20_000_000)
+                        .epochClock(() -> System.currentTimeMillis() - 30_000));
+                CountersFile counters = CountersFile.open(Path.of(driver.aeronDirectoryName()))) {
+            assertEquals(ProcessHandle.current().pid(), counters.pid());
+        }
+    }
 
     @Test
     void aDriverThatCountsMoreThanIsKnownIsReadAllTheSame() {
