@@ -12,6 +12,8 @@ import io.fencegate.codecs.wire.LoginEncoder;
 import io.fencegate.codecs.wire.LoginProofEncoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.codecs.wire.RequestRefusedDecoder;
+import io.fencegate.codecs.wire.RequestRefusedEncoder;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.LoginPlace;
 import org.agrona.DirectBuffer;
@@ -32,10 +34,13 @@ final class GatewayLogin implements FragmentHandler {
     private LoginExchange exchange;
     private int length;
     private boolean isUnderWay;
+    private boolean isServerAccepted;
+    private boolean isServerRefused;
 
     GatewayLogin(final Login login, final FragmentHandler next) {
         this.login = login;
         this.next = next;
+        isServerAccepted = !login.isServerSignatureRequired();
     }
 
     /** A request was refused; true if it may be sent again once this login is over. There is one try a connection. */
@@ -47,6 +52,7 @@ final class GatewayLogin implements FragmentHandler {
         }
         exchange = new LoginExchange(login, LoginPlace.GATEWAY);
         isUnderWay = true;
+        isServerAccepted = false;
         final byte[] hello = exchange.encodedCredentials();
         put(new LoginEncoder()
                 .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
@@ -69,17 +75,42 @@ final class GatewayLogin implements FragmentHandler {
 
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int size, final Header frame) {
-        final boolean isReadable = isUnderWay
-                && size >= WireLimits.HEADER_LENGTH
+        if (isServerAccepted) {
+            next.onFragment(buffer, offset, size, frame);
+        } else if (!isServerRefused) {
+            onLoginFragment(buffer, offset, size, frame);
+        }
+    }
+
+    private void onLoginFragment(final DirectBuffer buffer, final int offset, final int size, final Header frame) {
+        final boolean isReadable = size >= WireLimits.HEADER_LENGTH
                 && header.wrap(buffer, offset).schemaId() == MessageHeaderDecoder.SCHEMA_ID;
         final int templateId = isReadable ? header.templateId() : 0;
-        if (templateId == LoginAcceptedDecoder.TEMPLATE_ID) {
+        final boolean isAcceptable = isUnderWay && exchange.acceptsServer();
+        if (isAcceptable && templateId == LoginAcceptedDecoder.TEMPLATE_ID) {
             isUnderWay = false;
-        } else if (templateId == LoginChallengeDecoder.TEMPLATE_ID) {
+            isServerAccepted = true;
+        } else if (isUnderWay && templateId == LoginChallengeDecoder.TEMPLATE_ID) {
             onChallenge(buffer, offset + WireLimits.HEADER_LENGTH + header.blockLength(), offset + size);
-        } else {
+        } else if (isAcceptable || templateId == RequestRefusedDecoder.TEMPLATE_ID) {
             next.onFragment(buffer, offset, size, frame);
+        } else {
+            refuseServer(frame);
         }
+    }
+
+    /** The gateway has not shown that it knows these credentials: ends the login as if it had said so itself. */
+    private void refuseServer(final Header frame) {
+        isServerRefused = true;
+        isUnderWay = true;
+        length = 0;
+        final int bodyLength = new RequestRefusedEncoder()
+                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                .correlationId(0)
+                .templateId(LoginProofEncoder.TEMPLATE_ID)
+                .verdict((short) Verdict.WRONG_CREDENTIALS.code())
+                .encodedLength();
+        next.onFragment(message, 0, WireLimits.HEADER_LENGTH + bodyLength, frame);
     }
 
     /** A challenge that is none is answered too: with nothing, which the gateway refuses. */

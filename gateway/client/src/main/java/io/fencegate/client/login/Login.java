@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public final class Login {
     /** Does not log in. */
-    public static final Login NONE = new Login(Principal.ANONYMOUS, new byte[0]);
+    public static final Login NONE = new Login(Principal.ANONYMOUS, new byte[0], false);
 
     /** Shortest secret, in bytes. */
     public static final int SECRET_LENGTH_MIN = 12;
@@ -37,10 +37,12 @@ public final class Login {
     };
     private final Principal principal;
     private final byte[] secret;
+    private final boolean isServerSignatureRequired;
 
-    private Login(final Principal principal, final byte[] secret) {
+    private Login(final Principal principal, final byte[] secret, final boolean isServerSignatureRequired) {
         this.principal = principal;
         this.secret = secret;
+        this.isServerSignatureRequired = isServerSignatureRequired;
     }
 
     /**
@@ -60,7 +62,26 @@ public final class Login {
             throw new IllegalArgumentException("a secret has " + SECRET_LENGTH_MIN + " to " + SECRET_LENGTH_MAX
                     + " bytes: name=" + name + " length=" + bytes.length);
         }
-        return new Login(new Principal(name), bytes);
+        return new Login(new Principal(name), bytes, false);
+    }
+
+    /**
+     * Refuses servers that do not prove that they hold this principal's verifier. By default a wrong signature is refused
+     * and a missing one accepted, because older servers and servers without credentials send none.
+     *
+     * @return a copy that reports such a server as {@code WRONG_CREDENTIALS}
+     * @throws IllegalArgumentException if this is {@link #NONE}
+     */
+    public Login requiringServerSignature() {
+        if (!principal.isNamed()) {
+            throw new IllegalArgumentException("a server signature cannot be required without credentials");
+        }
+        return new Login(principal, secret, true);
+    }
+
+    /** Whether a server must sign. @return false by default */
+    public boolean isServerSignatureRequired() {
+        return isServerSignatureRequired;
     }
 
     /** Who logs in. @return anonymous: nobody in particular */

@@ -6,6 +6,8 @@ import io.fencegate.core.login.LoginHello;
 import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 import io.fencegate.core.login.Scram;
+import io.fencegate.core.login.ServerSignature;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 
 /**
@@ -20,6 +22,9 @@ public final class LoginExchange implements CredentialsSupplier {
     private final LoginPlace place;
     private final LoginHello hello;
     private LoginRefusal refusal;
+    private byte[] expectedSignature = NOTHING;
+    private boolean isSigned;
+    private boolean isForged;
 
     /**
      * Logs in so.
@@ -32,6 +37,7 @@ public final class LoginExchange implements CredentialsSupplier {
         this.place = place;
         final byte[] nonce = new byte[LoginHello.NONCE_LENGTH];
         new SecureRandom().nextBytes(nonce);
+        ServerSignature.request(nonce);
         this.hello = new LoginHello(login.principal(), nonce);
     }
 
@@ -42,6 +48,11 @@ public final class LoginExchange implements CredentialsSupplier {
 
     @Override
     public byte[] onChallenge(final byte[] encodedChallenge) {
+        isSigned = ServerSignature.isSignature(encodedChallenge);
+        if (isSigned) {
+            isForged |= !MessageDigest.isEqual(expectedSignature, encodedChallenge);
+            return NOTHING;
+        }
         final LoginChallenge challenge = LoginChallenge.decode(encodedChallenge);
         if (challenge == null || challenge.refusal() != null) {
             refusal = challenge == null ? null : challenge.refusal();
@@ -51,7 +62,15 @@ public final class LoginExchange implements CredentialsSupplier {
             refusal = LoginRefusal.LOGIN_REQUIRED;
             return NOTHING;
         }
-        return Scram.proof(login.clientKey(challenge), challenge.transcript(place, hello));
+        final byte[] clientKey = login.clientKey(challenge);
+        final byte[] transcript = challenge.transcript(place, hello);
+        expectedSignature = ServerSignature.of(Scram.storedKey(clientKey), transcript);
+        return Scram.proof(clientKey, transcript);
+    }
+
+    /** Whether the connection may be used. @return false if the server's signature is wrong, or required and missing */
+    public boolean acceptsServer() {
+        return !isForged && (isSigned || !login.isServerSignatureRequired());
     }
 
     /** Why the client is not let in. @return null if that was not said */

@@ -36,6 +36,11 @@ public final class LoginSupplier {
         return exchange;
     }
 
+    /** Whether the newest connection may be used. @return see {@link LoginExchange#acceptsServer} */
+    public boolean acceptsServer() {
+        return exchange.acceptsServer();
+    }
+
     /** The client was let in. */
     public void onLetIn() {
         refusal = null;

@@ -125,6 +125,9 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         cluster = connecting.poll();
         if (cluster != null) {
             connecting = null;
+            if (!logins.acceptsServer()) {
+                throw new AuthenticationException("the sequencer's server signature is wrong or missing");
+            }
             isConnectTimerRunning = false;
             keptAliveNs = nowNs;
             backoff.onSuccess();

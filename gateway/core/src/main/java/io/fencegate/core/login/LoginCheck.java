@@ -30,4 +30,9 @@ public record LoginCheck(LoginPlace place, LoginHello hello, LoginVerifier verif
     public boolean accepts(final byte[] proof) {
         return verifier.accepts(challenge.transcript(place, hello), proof);
     }
+
+    /** The {@link ServerSignature}, to send once the proof is accepted. @return null if the client requested none */
+    public byte[] signature() {
+        return ServerSignature.isRequested(hello) ? verifier.sign(challenge.transcript(place, hello)) : null;
+    }
 }

@@ -112,6 +112,10 @@ public final class LoginVerifier {
         return Scram.verifies(storedKey, transcript, proof);
     }
 
+    byte[] sign(final byte[] transcript) {
+        return ServerSignature.of(storedKey, transcript);
+    }
+
     @Override
     public String toString() {
         return "LoginVerifier[iterations=" + iterations + "]";

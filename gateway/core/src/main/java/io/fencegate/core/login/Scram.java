@@ -6,8 +6,8 @@ import org.bouncycastle.crypto.macs.HMac;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * The arithmetic of SCRAM-SHA-256 (RFC 5802, RFC 7677), by which a client shows that it knows a secret and never says
- * it: who listens learns nothing that logs in, and who reads what the sequencer keeps does not either.
+ * The client proof of SCRAM-SHA-256 (RFC 5802), by which a client shows that it knows a secret without sending it. The
+ * messages and the {@link ServerSignature} are Fencegate's own, so the login does not interoperate with SASL.
  *
  * <pre>
  *   salted    = PBKDF2-HMAC-SHA256(secret, salt, iterations)     slow, at the client, once

@@ -19,7 +19,7 @@ import java.util.Map;
  * in; any other is just refused.
  *
  * <pre>
- *   hello ──> challenge (salt, nonce) ──> proof ──> open, with the principal in the log
+ *   hello ──> challenge (salt, nonce) ──> proof ──> signature, if requested ──> (any) ──> open, with the principal in the log
  *         ──> refusal                ──> (any)  ──> rejected
  *         ──> open, where nobody needs to log in
  * </pre>
@@ -107,11 +107,24 @@ public final class LoginAuthenticator implements Authenticator {
             reject(session);
         } else if (attempt.isAnswered && attempt.challenge.refusal() != null) {
             reject(session); // Counted when it was told so.
-        } else if (attempt.isAnswered && attempt.check.accepts(attempt.proof)) {
+        } else if (attempt.isAnswered && attempt.isSigned) {
             authenticate(session, attempt.hello.principal(), nowMs);
+        } else if (attempt.isAnswered && attempt.check.accepts(attempt.proof)) {
+            onProven(session, attempt, nowMs);
         } else if (attempt.isAnswered) {
             counters.onLoginRefused();
             reject(session);
+        }
+    }
+
+    private void onProven(final SessionProxy session, final Attempt attempt, final long nowMs) {
+        final byte[] signature = attempt.check.signature();
+        if (signature == null) {
+            authenticate(session, attempt.hello.principal(), nowMs);
+        } else if (session.challenge(signature)) {
+            attempt.isSigned = true;
+            attempt.isAnswered = false;
+            attempt.challengedMs = nowMs;
         }
     }
 
@@ -166,6 +179,7 @@ public final class LoginAuthenticator implements Authenticator {
         private long challengedMs;
         private byte[] proof = NO_PROOF;
         private boolean isAnswered;
+        private boolean isSigned;
 
         Attempt(final LoginHello hello) {
             this.hello = hello;

@@ -71,7 +71,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
     private void onLogin(final byte[] hello) {
         final Verdict refusal = attempt.onLogin(hello, logins.nonce());
         if (refusal == null) {
-            publisher.putChallenge(attempt.challenge());
+            publisher.putChallenge(attempt.challenge().encode());
         } else {
             refuse(refusal, LoginDecoder.TEMPLATE_ID);
         }
@@ -79,7 +79,9 @@ final class LoginAdapter implements ControlledFragmentHandler {
 
     private void onProof(final byte[] proof) {
         final Verdict refusal = attempt.onProof(proof);
-        if (refusal == null) {
+        if (refusal == null && attempt.state() == LoginAttempt.State.CHALLENGED) {
+            publisher.putChallenge(attempt.signature());
+        } else if (refusal == null) {
             publisher.putAccepted();
         } else {
             refuse(refusal, LoginProofDecoder.TEMPLATE_ID);

@@ -6,7 +6,6 @@ import io.fencegate.codecs.wire.LoginChallengeEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RequestRefusedEncoder;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.core.login.LoginChallenge;
 import io.fencegate.storage.line.AnswerKeeper;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,8 +31,7 @@ final class LoginPublisher {
         return keeper.flush();
     }
 
-    void putChallenge(final LoginChallenge challenge) {
-        final byte[] bytes = challenge.encode();
+    void putChallenge(final byte[] bytes) {
         keeper.put(new LoginChallengeEncoder()
                 .wrapAndApplyHeader(message, 0, header)
                 .putChallenge(bytes, 0, bytes.length)

@@ -37,6 +37,7 @@ public final class LoginAttempt {
     private final Credentials credentials;
     private State state = State.AWAITED;
     private boolean isTold;
+    private byte[] signature;
     private LoginCheck check;
     private NamePrefix prefix;
 
@@ -72,13 +73,14 @@ public final class LoginAttempt {
      * The client shows that it knows its secret, or does not.
      *
      * @param bytes any
-     * @return null: it is let in; else why it is refused
+     * @return null: it is let in, or stays CHALLENGED until it acknowledges {@link #signature()}; else why it is refused
      */
     public Verdict onProof(final byte[] bytes) {
-        if (state != State.CHALLENGED || !check.accepts(bytes)) {
+        if (state != State.CHALLENGED || signature == null && !check.accepts(bytes)) {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
-        state = State.LET_IN;
+        signature = signature == null ? check.signature() : null;
+        state = signature == null ? State.LET_IN : State.CHALLENGED;
         return null;
     }
 
@@ -109,5 +111,10 @@ public final class LoginAttempt {
     /** With what the names begin that the client may use. @return null before it has said its name */
     public NamePrefix prefix() {
         return prefix;
+    }
+
+    /** The server signature that the client has yet to acknowledge. @return null if there is none */
+    public byte[] signature() {
+        return signature == null ? null : signature.clone();
     }
 }

@@ -15,6 +15,7 @@ import io.fencegate.client.lease.AccessRules;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.lease.WatchListener;
+import io.fencegate.client.login.Login;
 import io.fencegate.client.session.lease.LeaseEvent;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Principal;
@@ -152,11 +153,18 @@ class AccessTest {
     }
 
     @Test
+    void aClientThatRequiresTheServerSignatureRefusesASequencerWithoutCredentials() {
+        launch(Admission.anonymous(10));
+
+        assertEquals(LoginRefusal.WRONG_CREDENTIALS, refusalOf(connect(config("alice"))));
+    }
+
+    @Test
     void whereNobodyLogsInEverybodyMayDoEverythingAndNoMoreComeInThanMay() {
         launch(Admission.anonymous(2));
         final FencegateClient first = connect(base());
         first.acquire("a", TTL, Duration.ZERO);
-        final FencegateClient second = connect(config("alice"));
+        final FencegateClient second = connect(base().withCredentials("alice", secret("alice")));
         second.acquire("b", TTL, Duration.ZERO);
         refused(LeaseVerdict.NOT_ALLOWED, () -> second.access().allow(new AccessRule("alice", "", Right.ALL), 0));
         assertEquals(new AccessRules(0, List.of()), first.access().rules());
@@ -227,7 +235,7 @@ class AccessTest {
     }
 
     private ClientConfig config(final String name) {
-        return base().withCredentials(name, secret(name));
+        return base().withLogin(Login.of(name, secret(name)).requiringServerSignature());
     }
 
     private FencegateClient connect(final String name) {

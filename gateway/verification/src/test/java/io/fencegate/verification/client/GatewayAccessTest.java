@@ -9,6 +9,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.login.Login;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.access.NamePrefix;
@@ -78,7 +79,8 @@ class GatewayAccessTest {
 
     @Test
     void aClientLogsInAndComesBackAndUsesItsOwnNames() {
-        try (FencegateClient bob = connect(config(udp).withCredentials("bob", SECRET))) {
+        try (FencegateClient bob =
+                connect(config(udp).withLogin(Login.of("bob", SECRET).requiringServerSignature()))) {
             final FencedWriter writer = bob.open(grant(bob, "orders/1"));
             writer.write(bytes("one"));
             assertEquals(Verdict.NOT_ALLOWED, refusal(() -> bob.open(grant(bob, "bills/1"))));
