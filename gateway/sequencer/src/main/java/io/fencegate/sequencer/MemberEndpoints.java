@@ -14,7 +14,7 @@ import java.util.StringJoiner;
  * @param consensusPort for votes and heartbeats
  * @param logPort for the log that followers record
  * @param catchupPort for a follower that catches up
- * @param archivePort for the archive's control requests
+ * @param archivePort for the archive's requests and responses, and for log replication
  */
 public record MemberEndpoints(
         String host, int ingressPort, int consensusPort, int logPort, int catchupPort, int archivePort) {
@@ -91,7 +91,8 @@ public record MemberEndpoints(
 
     /** A port of this host. */
     String at(final int port) {
-        return host + ":" + port;
+        final boolean isBareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
+        return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;
     }
 
     private static boolean isOfHost(final int c) {

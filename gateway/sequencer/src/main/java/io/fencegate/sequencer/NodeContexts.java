@@ -4,7 +4,6 @@ import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
-import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
@@ -15,6 +14,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.sequencer.driver.MemberNames;
 import io.fencegate.sequencer.driver.SoundReceiveEndpoint;
+import io.fencegate.sequencer.integrity.FrameChecksum;
 import io.fencegate.sequencer.login.SessionRoom;
 import java.io.File;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class NodeContexts {
 
     /**
      * What is said here goes before what a client says: how long its last words wait for it is not its choice, nor is an
-     * interface, whose name Aeron looks up by itself.
+     * interface, whose name Aeron looks up by itself. The wildcard address binds IPv6 sockets too.
      */
     private static final String EGRESS = UDP + "|linger=5s|interface=0.0.0.0";
 
@@ -90,21 +90,22 @@ final class NodeContexts {
                 .terminationHook(terminationHook);
     }
 
-    Archive.Context archive() {
-        final MemberEndpoints self = config.self();
+    Archive.Context archive(final Runnable onDamagedFrame) {
         return new Archive.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .archiveDir(directories.archive())
                 .markFileDir(directories.run())
-                .controlChannel("aeron:udp?endpoint=" + self.at(self.archivePort()))
+                .controlChannel(archiveChannel())
                 .controlTermBufferLength(TERM_LENGTH)
-                .replicationChannel("aeron:udp?endpoint=" + self.at(0))
+                .replicationChannel(archiveChannel())
+                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(archiveChannel()))
                 .recordingEventsEnabled(false)
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .segmentFileLength(config.storage().segmentLength())
                 .fileSyncLevel(config.storage().fileSyncLevel())
                 .catalogFileSyncLevel(config.storage().fileSyncLevel())
-                .recordChecksum(Checksums.crc32c())
+                .recordChecksum(FrameChecksum.recording())
+                .replayChecksum(FrameChecksum.replay(onDamagedFrame))
                 .epochClock(clock)
                 .threadFactory(named(NodeThread.ARCHIVE))
                 .errorHandler(errorHandler);
@@ -121,7 +122,7 @@ final class NodeContexts {
                 .ingressChannel(UDP)
                 .egressChannel(EGRESS)
                 .logChannel(logChannel())
-                .replicationChannel("aeron:udp?endpoint=" + config.self().at(0))
+                .replicationChannel(archiveChannel())
                 .appVersion(APP_VERSION)
                 .fileSyncLevel(config.storage().fileSyncLevel())
                 .maxConcurrentSessions(config.load().sessionsMax() + SessionRoom.CONNECTING_MAX)
@@ -168,7 +169,7 @@ final class NodeContexts {
                 .catchupEndpoint(self.at(self.catchupPort()))
                 .clusterArchiveContext(new AeronArchive.Context()
                         .controlRequestChannel(UDP)
-                        .controlResponseChannel(UDP + "|endpoint=" + self.at(0)))
+                        .controlResponseChannel(UDP + "|endpoint=" + self.at(self.archivePort())))
                 .sourceType(ClusterBackup.SourceType.LEADER)
                 .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
                 .clusterBackupCoolDownIntervalNs(TimeUnit.MILLISECONDS.toNanos(COPY_COOL_DOWN_MS))
@@ -207,6 +208,11 @@ final class NodeContexts {
     /** The clock that all parts of the node share. */
     MonotonicClock clock() {
         return clock;
+    }
+
+    /** Archive requests, responses and replicated recordings are separate streams on one port, so none is ephemeral. */
+    private String archiveChannel() {
+        return "aeron:udp?endpoint=" + config.self().at(config.self().archivePort());
     }
 
     /** A cluster of one needs no network for its log. */

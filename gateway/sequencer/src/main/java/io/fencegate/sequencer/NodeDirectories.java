@@ -3,6 +3,11 @@ package io.fencegate.sequencer;
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import io.aeron.cluster.RecordingLog;
+import io.fencegate.sequencer.integrity.CommitMark;
+import io.fencegate.sequencer.integrity.DamagedFileException;
+import io.fencegate.sequencer.integrity.DirectoryCheck;
+import io.fencegate.sequencer.integrity.MetadataCopy;
+import io.fencegate.sequencer.muster.LogExtent;
 import io.fencegate.sequencer.muster.Membership;
 import io.fencegate.sequencer.muster.Standing;
 import java.io.File;
@@ -16,19 +21,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 /**
  * The directories of one node, held by an exclusive lock while it runs. The lock ends with the process, so a node that
- * was killed starts again at once: what its killed predecessor left under {@code run/} is removed.
+ * was killed starts again at once: the liveness marks of its predecessor are removed.
  *
  * <pre>
  *   directory/node.lock   the lock
  *            /archive/    the log and the snapshots
  *            /cluster/    votes, which recording is which, and whose directory this is
- *            /run/        liveness marks and error logs of the running process
+ *            /run/        liveness marks and error logs of the running process; the metadata copy and commit mark
  *   aeronDirectory/       buffers of the media driver
  * </pre>
  *
@@ -40,6 +47,8 @@ final class NodeDirectories implements AutoCloseable {
     private final Path directory;
     private final FileChannel lockFile;
     private Membership membership;
+    private MetadataCopy metadataCopy;
+    private CommitMark commitMark;
 
     private NodeDirectories(final Path directory, final FileChannel lockFile) {
         this.directory = directory;
@@ -65,9 +74,10 @@ final class NodeDirectories implements AutoCloseable {
             lock(lockFile, directory);
             checkAeronDirectory(config.aeronDirectory());
             final NodeDirectories directories = new NodeDirectories(directory, lockFile);
-            IoUtil.delete(directories.run(), true);
+
             directories.membership =
                     directories.claim(config.memberId(), config.members().size());
+            directories.verify(config.storage().fileSyncLevel() > 0);
             return directories;
         } catch (final IOException e) {
             CloseHelper.quietClose(lockFile);
@@ -113,6 +123,33 @@ final class NodeDirectories implements AutoCloseable {
         CloseHelper.close(lockFile);
     }
 
+    /** Records what the next start checks the files against. Only once the consensus module has created them. */
+    void recordProgress(final LogExtent log) {
+        try {
+            commitMark.update(Math.min(log.committed(), log.end()));
+            metadataCopy.update(log.end());
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot record the node's progress: directory=" + run(), e);
+        }
+    }
+
+    /** Copy and mark are under run/ because older nodes empty it at start: a rollback leaves no stale ones. */
+    private void verify(final boolean isSynced) throws IOException {
+        final Path run = Files.createDirectories(run().toPath());
+        final boolean isMember = membership.standing() == Standing.MEMBER;
+        if (isMember) {
+            DirectoryCheck.verify(archive().toPath(), cluster().toPath(), run);
+        }
+        final Set<String> kept = isMember ? Set.of(MetadataCopy.FILE_NAME, CommitMark.FILE_NAME) : Set.of();
+        try (Stream<Path> files = Files.list(run)) {
+            files.map(Path::toFile)
+                    .filter(file -> !kept.contains(file.getName()))
+                    .forEach(file -> IoUtil.delete(file, true));
+        }
+        metadataCopy = new MetadataCopy(cluster().toPath(), run);
+        commitMark = new CommitMark(run, isSynced);
+    }
+
     /** Whose directory it is, and what it is worth. */
     private Membership claim(final int memberId, final int members) {
         final Membership found = Membership.read(cluster().toPath());
@@ -131,7 +168,7 @@ final class NodeDirectories implements AutoCloseable {
             IoUtil.delete(cluster(), true);
             return keep(found.with(Standing.EMPTY, Membership.nobody(members)));
         }
-        if (hasLog && !hasArchive) {
+        if (hasLog && !archive().exists()) {
             throw new IllegalArgumentException("cluster/ tells of recordings, and archive/ has none: directory="
                     + directory
                     + "; put archive/ back, or move the directory away, and the node copies the log from the"
@@ -147,6 +184,9 @@ final class NodeDirectories implements AutoCloseable {
                     + directory
                     + "; put cluster/ back, or move the directory away, and the node copies the log from the"
                     + " others");
+        }
+        if (hasLog && new File(run(), MetadataCopy.FILE_NAME).exists()) {
+            throw new DamagedFileException(cluster().toPath().resolve(Membership.FILE_NAME), "missing");
         }
         final Membership fresh = Membership.fresh(memberId, members);
         return keep(hasLog ? fresh.with(Standing.MEMBER, fresh.founders()) : fresh);

@@ -12,6 +12,7 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
+import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.LoginAuthenticator;
 import io.fencegate.sequencer.muster.LogExtent;
 import io.fencegate.sequencer.service.FailStopService;
@@ -22,6 +23,7 @@ import io.fencegate.sequencer.upkeep.NodeParts;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepAgent;
 import io.fencegate.sequencer.upkeep.UpkeepPlace;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -205,7 +207,7 @@ public final class SequencerNode implements AutoCloseable {
                 consensusModule != null && isLeader() && config.members().size() > 1;
         CloseHelper.closeAll(
                 container, consensusModule, idleStrategies, hasFollowers ? SequencerNode::awaitFarewell : null);
-        CloseHelper.closeAll(archive, driver, directories);
+        CloseHelper.closeAll(archive, driver, this::recordProgress, directories);
     }
 
     /** A settled node takes part at once; another hears its members first. */
@@ -217,7 +219,7 @@ public final class SequencerNode implements AutoCloseable {
                 errors);
         idleStrategies = NodeIdling.of(config, idling);
         driver = MediaDriver.launch(idleStrategies.driver(contexts.driver(() -> onLost("media driver"))));
-        archive = Archive.launch(idleStrategies.archive(contexts.archive()));
+        archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
         upkeep = newUpkeep();
         upkeepRunner = new AgentRunner(new SleepingMillisIdleStrategy(UPKEEP_IDLE_MS), errors, null, upkeep);
         if (isSettled) {
@@ -263,6 +265,26 @@ public final class SequencerNode implements AutoCloseable {
                 new FailStopService(hosted.service(), config.memberId(), this::onStopped, hosted.counters()),
                 () -> onLost("service container"))));
         return consensusModule.context();
+    }
+
+    private void recordProgress() {
+        if (consensusModule != null) {
+            try {
+                directories.recordProgress(upkeep.log());
+            } catch (final DamagedFileException | UncheckedIOException e) {
+                // The running node works from memory. The next start decides, when no file is being written.
+                errors.onError(e);
+            }
+        }
+    }
+
+    private void onDamagedFrame() {
+        onStopped(
+                config.memberId(),
+                StopReason.IMPOSSIBLE_STATE,
+                "member " + config.memberId() + " cannot replay a recording",
+                new DamagedFileException(
+                        directories.archive().toPath(), "checksum mismatch in a segment, which the next start names"));
     }
 
     private void onLost(final String part) {
@@ -327,6 +349,7 @@ public final class SequencerNode implements AutoCloseable {
         @Override
         public void onTick() {
             config.load().admission().credentials().look();
+            recordProgress();
         }
 
         @Override

@@ -47,7 +47,7 @@ public record SequencerTimings(
 
     /** Times for nodes on hosts of their own. @return the times */
     public static SequencerTimings deployed() {
-        return new SequencerTimings(200, 5000, 1000, 60_000, 10_000, 100);
+        return new SequencerTimings(200, 5000, 1000, 10_000, 10_000, 100);
     }
 
     /** Times for nodes that share one process. @return the times */

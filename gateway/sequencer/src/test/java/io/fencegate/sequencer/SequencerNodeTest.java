@@ -11,13 +11,16 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.counters.SequencerCounters;
+import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -191,6 +194,46 @@ class SequencerNodeTest {
             Await.until(() -> node.readiness() == Readiness.READY);
         }
         assertTrue(stops.isEmpty(), stops::toString);
+    }
+
+    @Test
+    void aFlippedBitInAnyFileIsReportedWithItsName() throws IOException {
+        final SequencerConfig config = config();
+        try (SequencerNode node = SequencerNode.launch(config, listener)) {
+            Await.until(() -> node.readiness() == Readiness.READY);
+        }
+        final Map<String, Integer> offsets = Map.of(
+                "archive/0-0.rec",
+                40,
+                "archive/archive.catalog",
+                112,
+                "cluster/recording.log",
+                8,
+                "cluster/node-state.dat",
+                24,
+                "cluster/membership",
+                75);
+        for (final Map.Entry<String, Integer> place : offsets.entrySet()) {
+            final Path file = config.directory().resolve(place.getKey());
+            flip(file, place.getValue());
+            final String message = assertThrows(
+                            DamagedFileException.class,
+                            () -> NodeDirectories.take(config).close(),
+                            place.getKey())
+                    .getMessage();
+            assertTrue(message.contains("file=" + file) && message.contains("move this node's directory"), message);
+            flip(file, place.getValue());
+        }
+        NodeDirectories.take(config).close();
+    }
+
+    private static void flip(final Path path, final int offset) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(offset);
+            final int old = file.read();
+            file.seek(offset);
+            file.write(old ^ 1);
+        }
     }
 
     private SequencerConfig config() {

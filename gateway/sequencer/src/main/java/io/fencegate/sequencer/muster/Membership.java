@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.muster;
 
+import io.fencegate.sequencer.integrity.DamagedFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 
 /**
  * Whose directory this is, and what its log is worth: one small file beside the log's votes, replaced as a whole and
@@ -92,9 +94,14 @@ public record Membership(int memberId, int members, Standing standing, long inca
         }
         try {
             final Map<String, String> values = new TreeMap<>();
-            for (final String line : Files.readAllLines(file, StandardCharsets.US_ASCII)) {
+            final String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            for (final String line : text.lines().toList()) {
                 final int equals = line.indexOf('=');
                 values.put(line.substring(0, Math.max(0, equals)), line.substring(equals + 1));
+            }
+            // Older nodes write no checksum, and ignore the line.
+            if (values.containsKey("checksum") && !text.equals(withChecksum(text.substring(text.indexOf('\n') + 1)))) {
+                throw new IllegalArgumentException("checksum mismatch");
             }
             if (!FORMAT.equals(values.get("format"))) {
                 throw new IllegalArgumentException("format=" + values.get("format") + " expected=" + FORMAT);
@@ -112,8 +119,7 @@ public record Membership(int memberId, int members, Standing standing, long inca
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot be read: file=" + file, e);
         } catch (final RuntimeException damaged) {
-            throw new IllegalArgumentException(
-                    "says not whose directory this is: file=" + file + " reason=" + damaged.getMessage(), damaged);
+            throw new DamagedFileException(file, damaged.getMessage());
         }
     }
 
@@ -133,7 +139,7 @@ public record Membership(int memberId, int members, Standing standing, long inca
             Files.createDirectories(folder);
             try (FileChannel channel = FileChannel.open(
                     draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-                final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+                final ByteBuffer bytes = ByteBuffer.wrap(withChecksum(text).getBytes(StandardCharsets.US_ASCII));
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
@@ -149,6 +155,12 @@ public record Membership(int memberId, int members, Standing standing, long inca
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot be written: file=" + folder.resolve(FILE_NAME), e);
         }
+    }
+
+    private static String withChecksum(final String text) {
+        final CRC32C crc = new CRC32C();
+        crc.update(text.getBytes(StandardCharsets.ISO_8859_1));
+        return "checksum=" + Long.toHexString(crc.getValue()) + "\n" + text;
     }
 
     private static void sync(final Path folder) throws IOException {

@@ -1,6 +1,7 @@
 package io.fencegate.verification.flips;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.verification.TestForm;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,5 +48,15 @@ class FlipsTest {
         final List<String> broken = probe.apply(30, SEED);
 
         assertTrue(broken.stream().anyMatch(words -> words.contains("what was synced was cut")), broken::toString);
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(value = 300, unit = TimeUnit.SECONDS)
+    void eachDamageToASequencerNodeIsFoundOrHarmless() {
+        final SequencerFlips run = SequencerFlips.of(40, SEED);
+
+        assertEquals(List.of(), run.broken());
+        assertFalse(run.rows().isEmpty());
     }
 }
