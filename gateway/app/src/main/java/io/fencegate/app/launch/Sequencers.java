@@ -17,7 +17,9 @@ import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
+import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.muster.Membership;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -32,8 +34,10 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -44,7 +48,8 @@ import java.util.stream.Stream;
  */
 public final class Sequencers {
     private static final long LEADER_TIMEOUT_MS = 60_000;
-    private static final long LEADER_POLL_MS = 100;
+    private static final long READY_POLL_MS = 10;
+    private static final long FIREWALL_HINT_MS = 15_000;
 
     private Sequencers() {}
 
@@ -66,7 +71,8 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Assembly assembly) {
-        final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
+        final List<MemberEndpoints> members = localMembers(configuration);
+        final int nodes = members.size();
         if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
             throw new ConfigurationException(
                     "nodes of one process share their cores and cannot spin: sequencer.idle=spin" + " nodes=" + nodes
@@ -74,16 +80,16 @@ public final class Sequencers {
         }
         final PinnedThreads threads = threads(configuration);
         ThreadLayout.requireApart(threads, configuration);
-        requireSameNodes(directory, nodes);
+
         final Path aeronDirectory = SharedMemory.of(configuration).embeddedNodes(directory);
         final List<Path> nodeDirectories = IntStream.range(0, nodes)
                 .mapToObj(node -> aeronDirectory.resolveSibling(aeronDirectory.getFileName() + "-node" + node))
                 .toList();
         SharedMemory.require(nodeDirectories);
         try {
+            requireSameNodes(directory, nodes);
             final List<SequencerConfig> configs =
-                    SequencerConfig.embedded(FreePorts.find("localhost", nodes), directory, aeronDirectory, keys)
-                            .stream()
+                    SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
                             .map(config -> config.withAdmission(admission)
                                     .withStorage(storage(configuration, config))
                                     .withUpkeep(upkeep(configuration))
@@ -92,18 +98,10 @@ public final class Sequencers {
                             .toList();
             final SequencerCluster cluster = assembly.add(SequencerCluster.launch(configs, new Nodes()));
             nodeDirectories.forEach(SharedMemory::protect);
-            final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEADER_TIMEOUT_MS);
-            boolean hasLeader = false;
-            while (!hasLeader && deadlineNs - System.nanoTime() > 0) {
-                assembly.checkWanted();
-                hasLeader = cluster.awaitLeader(LEADER_POLL_MS);
-            }
-            if (!hasLeader) {
-                throw new CommandException(
-                        ExitCode.NOT_REACHABLE,
-                        "the sequencer found no leader: nodes=" + nodes + " waitedMs=" + LEADER_TIMEOUT_MS);
-            }
+            awaitLeader(cluster, assembly);
             return cluster.ingressEndpoints();
+        } catch (final DamagedFileException damaged) {
+            throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
         } catch (final SequencerInUseException inUse) {
             throw new CommandException(ExitCode.USAGE, "the directory is in use: " + inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
@@ -115,7 +113,7 @@ public final class Sequencers {
     }
 
     /**
-     * Starts one node of a deployed sequencer, and waits until it takes part; the others run elsewhere.
+     * Starts one node of a deployed sequencer, and waits until it serves; the others run elsewhere.
      *
      * @param configuration that tells the members
      * @param node number of this one, from 0
@@ -133,11 +131,9 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Assembly assembly) {
-        final List<MemberEndpoints> members = configuration.get(Settings.SEQUENCER_MEMBERS).stream()
-                .map(Sequencers::member)
-                .toList();
+        final List<MemberEndpoints> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
-        requirePorts(members, node);
+        requirePorts(members, node, "");
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
         SharedMemory.require(List.of(aeronDirectory));
         try {
@@ -149,11 +145,10 @@ public final class Sequencers {
                             .withThreads(thread -> threads.named(thread.label())),
                     new Nodes()));
             SharedMemory.protect(aeronDirectory);
-            while (launched.readiness() == Readiness.WAITING || launched.readiness() == Readiness.SEEDING) {
-                assembly.checkWanted();
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LEADER_POLL_MS));
-            }
+            awaitReady(launched, members.get(node), assembly);
             return MemberEndpoints.ingressEndpoints(members);
+        } catch (final DamagedFileException damaged) {
+            throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
         } catch (final SequencerInUseException inUse) {
             throw new CommandException(ExitCode.USAGE, "the directory is in use: " + inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
@@ -164,6 +159,73 @@ public final class Sequencers {
                     "the sequencer's configuration is wrong: " + wrong.getMessage()
                             + "; see sequencer.members and --node");
         }
+    }
+
+    private static List<MemberEndpoints> members(final Configuration configuration) {
+        try {
+            return configuration.get(Settings.SEQUENCER_MEMBERS).stream()
+                    .map(Sequencers::member)
+                    .toList();
+        } catch (final IllegalArgumentException wrong) {
+            throw new ConfigurationException("sequencer.members is invalid: " + wrong.getMessage() + "; each node uses "
+                    + MemberEndpoints.PORTS + " consecutive ports");
+        }
+    }
+
+    /** Where the nodes of this process listen: as configured, or else on free loopback ports. */
+    private static List<MemberEndpoints> localMembers(final Configuration configuration) {
+        final List<MemberEndpoints> members = members(configuration);
+        for (int node = 0; node < members.size(); node++) {
+            requirePorts(
+                    members,
+                    node,
+                    "; this command runs every node here: unset sequencer.members, or run `sequencer --node` on each host");
+        }
+        return members.isEmpty()
+                ? FreePorts.find(
+                        "localhost", configuration.get(Settings.SEQUENCER_NODES).count())
+                : members;
+    }
+
+    private static void awaitLeader(final SequencerCluster cluster, final Assembly assembly) {
+        final List<SequencerNode> nodes = cluster.nodes();
+        if (!await(
+                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)), LEADER_TIMEOUT_MS, assembly)) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    "the sequencer found no leader: nodes=" + nodes.size() + " waitedMs=" + LEADER_TIMEOUT_MS);
+        }
+    }
+
+    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Assembly assembly) {
+        Readiness reported = Readiness.READY;
+        while (!await(() -> isReady(node), FIREWALL_HINT_MS, assembly)) {
+            if (node.readiness() != reported) {
+                reported = node.readiness();
+                new Nodes()
+                        .onProgress(
+                                node.memberId(),
+                                "member " + node.memberId() + " is still " + reported
+                                        + "; check that the other nodes run and can reach UDP ports "
+                                        + own.consensusPort() + "-" + own.archivePort() + " of " + own.host());
+            }
+        }
+    }
+
+    private static boolean isReady(final SequencerNode node) {
+        return node.readiness() == Readiness.READY;
+    }
+
+    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Assembly assembly) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (!condition.getAsBoolean()) {
+            assembly.checkWanted();
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(READY_POLL_MS));
+        }
+        return true;
     }
 
     private static NodeStorage storage(final Configuration configuration, final SequencerConfig node) {
@@ -186,7 +248,7 @@ public final class Sequencers {
     }
 
     /** A node whose ports are not its own would start, and be alone for ever. */
-    private static void requirePorts(final List<MemberEndpoints> members, final int node) {
+    private static void requirePorts(final List<MemberEndpoints> members, final int node, final String advice) {
         if (members.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -208,7 +270,7 @@ public final class Sequencers {
                         ExitCode.USAGE,
                         "a port of this node cannot be used: node=" + node + " endpoint=" + own.host() + ":" + port
                                 + " reason=" + taken.getMessage() + "; a node needs " + MemberEndpoints.PORTS
-                                + " UDP ports of this machine in a row, from that of sequencer.members on");
+                                + " UDP ports of this machine in a row, from that of sequencer.members on" + advice);
             }
         }
     }
@@ -230,9 +292,16 @@ public final class Sequencers {
             return;
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            final long before = entries.filter(
-                            entry -> entry.getFileName().toString().startsWith("node"))
-                    .count();
+            final List<Path> found = entries.filter(
+                            entry -> entry.getFileName().toString().matches("node\\d"))
+                    .toList();
+            // A damaged node's directory may have been moved away; the others know the cluster's size.
+            final int before = found.stream()
+                    .map(node -> Membership.read(node.resolve("cluster")))
+                    .filter(Objects::nonNull)
+                    .map(Membership::members)
+                    .findFirst()
+                    .orElse(found.size());
             if (before != 0 && before != nodes) {
                 throw new CommandException(
                         ExitCode.USAGE,
@@ -253,7 +322,8 @@ public final class Sequencers {
         public void onStopped(final int member, final StopReason reason, final String fact, final Throwable cause) {
             final ExitCode exitCode = switch (reason) {
                 case CONFIGURATION, KEY_MISSING -> ExitCode.USAGE;
-                case IMPOSSIBLE_STATE -> ExitCode.IMPOSSIBLE;
+                case IMPOSSIBLE_STATE ->
+                    cause instanceof DamagedFileException ? ExitCode.VIOLATION : ExitCode.IMPOSSIBLE;
                 case CLUSTER_LOST -> ExitCode.LOST;
             };
             FailStop.stop(exitCode, fact, cause);

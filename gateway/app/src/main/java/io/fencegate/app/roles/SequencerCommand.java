@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
             "  $ fencegate sequencer --node 0 --set sequencer.members=a:9000,b:9000,c:9000",
             "",
             "Exit codes: 0 ended by Ctrl-C or SIGTERM; 2 wrong usage or configuration, a key that is missing, no space in "
-                    + "memory, a directory in use; 3 no leader was found; 5 stopped by an impossible state; 6 the "
-                    + "cluster was lost."
+                    + "memory, a directory in use; 3 no leader was found; 4 a stored file is damaged; "
+                    + "5 stopped by an impossible state; 6 the cluster was lost."
         })
 public final class SequencerCommand extends RoleCommand {
     @Option(

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
             "  $ fencegate acquire orders",
             "",
             "Exit codes: 0 ended by Ctrl-C or SIGTERM; 2 wrong usage or configuration, no space in "
-                    + "memory, a directory in use; 3 no leader was found; 4 the journal is damaged; 5 stopped by "
+                    + "memory, a directory in use; 3 no leader was found; 4 a stored file is damaged; 5 stopped by "
                     + "an impossible state or a failed sync; 6 the cluster was lost."
         })
 public final class UpCommand extends RoleCommand {
