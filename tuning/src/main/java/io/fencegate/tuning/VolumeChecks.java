@@ -29,7 +29,7 @@ final class VolumeChecks {
         final Optional<HostFacts.Volume> volume =
                 host.volume(SHARED_MEMORY).filter(v -> v.type().equals("tmpfs"));
         final long enough = server ? 2 * GIB : 256 * MIB;
-        final long least = server ? GIB : 64 * MIB;
+        final long least = server ? GIB : 32 * MIB;
         final long usable = volume.map(HostFacts.Volume::usableBytes).orElse(0L);
         final Health health = usable < least ? Health.FAIL : usable < enough ? Health.WARN : Health.OK;
         return Finding.of(

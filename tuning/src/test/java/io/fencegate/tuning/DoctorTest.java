@@ -144,6 +144,8 @@ class DoctorTest {
     @Test
     void aContainersSharedMemoryIsTooSmall() {
         host.volume(SHM, new HostFacts.Volume("tmpfs", 64 << 20, 60 << 20));
+        assertEquals(Health.WARN, laptop("shared-memory").health());
+        host.volume(SHM, new HostFacts.Volume("tmpfs", 64 << 20, 20 << 20));
         assertEquals(Health.FAIL, laptop("shared-memory").health());
         host.volume(SHM, new HostFacts.Volume("tmpfs", 200 << 20, 200 << 20));
         assertEquals(Health.WARN, laptop("shared-memory").health());

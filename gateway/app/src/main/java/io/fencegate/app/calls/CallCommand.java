@@ -304,11 +304,16 @@ public abstract class CallCommand implements Callable<Integer> {
 
     private Login login() {
         final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
+        final boolean isSignatureRequired = configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED);
+        if (file.isEmpty() && isSignatureRequired) {
+            throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: give --credentials");
+        }
         if (file.isEmpty()) {
             return Login.NONE;
         }
         try {
-            return LoginFile.read(file.get());
+            final Login login = LoginFile.read(file.get());
+            return isSignatureRequired ? login.requiringServerSignature() : login;
         } catch (final IllegalArgumentException noLogin) {
             throw new CommandException(ExitCode.USAGE, noLogin.getMessage());
         } catch (final IOException unreadable) {

@@ -299,6 +299,20 @@ public final class Settings {
             Readers.choice(ClientIdle.class),
             "how a command waits for a response; backoff: spin briefly, then sleep; sleep: poll every 1 ms; yield; spin");
 
+    /** The Unix group whose members may be clients of the media driver. */
+    public static final Setting<Optional<String>> DRIVER_GROUP = new Setting<>(
+            "driver.group",
+            "",
+            Readers.optional(Readers.text()),
+            "Unix group, by name or number, whose members may use the media driver; empty: as the umask allows");
+
+    /** Whether clients refuse a server that does not sign their login. */
+    public static final Setting<Boolean> CLIENT_SIGNATURE_REQUIRED = new Setting<>(
+            "client.signature.required",
+            "false",
+            Readers.yesNo(),
+            "refuse a sequencer or gateway that does not sign the login; needs client.credentials.file");
+
     private Settings() {}
 
     /**
@@ -308,8 +322,6 @@ public final class Settings {
      */
     public static List<Setting<?>> all() {
         final List<Setting<?>> settings = new ArrayList<>(own());
-        settings.addAll(HostSettings.all());
-        settings.addAll(NodeSettings.all());
         settings.addAll(AeronSettings.all());
         return settings;
     }
@@ -325,6 +337,7 @@ public final class Settings {
                 THREADS_IDLE,
                 THREADS_CORES,
                 DRIVER_CORES,
+                DRIVER_GROUP,
                 JOURNAL_DIRECTORY,
                 JOURNAL_DURABILITY,
                 JOURNAL_SEGMENT_LENGTH,
@@ -355,6 +368,7 @@ public final class Settings {
                 CLIENT_SEQUENCER_EGRESS,
                 CLIENT_GATEWAY_CHANNEL,
                 CLIENT_CREDENTIALS_FILE,
+                CLIENT_SIGNATURE_REQUIRED,
                 CLIENT_TIMEOUT,
                 CLIENT_IDLE);
     }

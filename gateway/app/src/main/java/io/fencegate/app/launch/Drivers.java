@@ -7,7 +7,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.HostSettings;
+import io.fencegate.app.config.Settings;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.sequencer.driver.SoundReceiveEndpoint;
@@ -65,7 +65,7 @@ public final class Drivers {
                     .warnIfDirectoryExists(false);
             ClockStepGuard.install(context);
             final Optional<DriverGroup> group =
-                    configuration.get(HostSettings.DRIVER_GROUP).map(DriverGroup::new);
+                    configuration.get(Settings.DRIVER_GROUP).map(DriverGroup::new);
             final Optional<DriverLogs.Overflow> overflow =
                     isOurs ? SharedMemory.of(configuration).driverOverflow(directory) : Optional.empty();
             final Optional<DriverLogs> logs = group.isPresent() || overflow.isPresent()

@@ -5,6 +5,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginExchange;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.LoginAcceptedDecoder;
 import io.fencegate.codecs.wire.LoginChallengeDecoder;
@@ -126,6 +127,7 @@ final class GatewayLogin implements FragmentHandler {
     }
 
     private void put(final int bodyLength) {
+        SchemaHistory.WIRE.stamp(message);
         length = WireLimits.HEADER_LENGTH + bodyLength;
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.client.replay;
 import io.aeron.Aeron;
 import io.fencegate.client.gateway.GatewayConnection;
 import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
@@ -40,6 +41,7 @@ final class ReplaySession implements AutoCloseable {
                 .sequence(range.sequence())
                 .following((short) (range.isFollowing() ? 1 : 0))
                 .putResource(name, 0, nameLength);
+        SchemaHistory.WIRE.stamp(request);
         requestLength = WireLimits.HEADER_LENGTH + replay.encodedLength();
         connection =
                 GatewayConnection.ofReplay(aeron, gateway, new ReplayAdapter(answers, this::onRefused), this::lose);

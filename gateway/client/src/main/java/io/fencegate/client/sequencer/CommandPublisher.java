@@ -2,6 +2,7 @@ package io.fencegate.client.sequencer;
 
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.AcquireEncoder;
 import io.fencegate.codecs.wire.CancelWaitEncoder;
@@ -58,7 +59,9 @@ public final class CommandPublisher {
      * @return true if it is under way, false if it could not be sent now
      */
     public boolean send(final LeaseCommand command, final CommandOutlet outlet) {
-        return outlet.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encode(command)) > 0;
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
+        SchemaHistory.WIRE.stamp(buffer);
+        return outlet.offer(buffer, 0, length) > 0;
     }
 
     private int encode(final LeaseCommand command) {

@@ -5,6 +5,7 @@ import io.aeron.Image;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.LoginDecoder;
 import io.fencegate.codecs.wire.LoginEncodingDecoder;
@@ -100,7 +101,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
         }
         header.wrap(buffer, offset);
         final boolean isKnown =
-                header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && header.version() == WireLimits.PROTOCOL_VERSION;
+                header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && SchemaHistory.WIRE.reads(header.version());
         return isKnown ? header.templateId() : 0;
     }
 
