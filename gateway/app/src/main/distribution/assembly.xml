@@ -45,8 +45,17 @@
     </files>
     <fileSets>
         <fileSet>
-            <directory>${root.directory}/docs</directory>
-            <outputDirectory>docs</outputDirectory>
+            <!-- The manual, and the pages that it links to. -->
+            <directory>${root.directory}</directory>
+            <outputDirectory>/</outputDirectory>
+            <includes>
+                <include>docs/*.md</include>
+                <include>gateway/app/SESSION.md</include>
+                <include>gateway/app/WALKTHROUGH.md</include>
+                <include>gateway/client/README.md</include>
+                <include>gateway/core/ACCESS.md</include>
+                <include>journal/DAMAGE.md</include>
+            </includes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>

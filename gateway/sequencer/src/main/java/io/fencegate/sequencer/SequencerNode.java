@@ -23,8 +23,12 @@ import io.fencegate.sequencer.upkeep.NodeParts;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepAgent;
 import io.fencegate.sequencer.upkeep.UpkeepPlace;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
@@ -43,6 +47,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class SequencerNode implements AutoCloseable {
     private static final long FAREWELL_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
+    private static final long PORT_RELEASE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int UPKEEP_IDLE_MS = 20;
 
     private final SequencerConfig config;
@@ -317,9 +322,28 @@ public final class SequencerNode implements AutoCloseable {
 
     /** What the upkeep starts when it is time. */
     private final class Parts implements NodeParts {
+        private boolean hasCopied;
+
+        /** The driver closes the copy's socket at its next timer, and catching up binds the same port. */
+        private void awaitCatchupPort() {
+            final MemberEndpoints self = config.self();
+            final long deadlineNs = System.nanoTime() + PORT_RELEASE_NS;
+            while (!isStopped.get() && deadlineNs - System.nanoTime() > 0) {
+                try {
+                    new DatagramSocket(new InetSocketAddress(self.host(), self.catchupPort())).close();
+                    return;
+                } catch (final IOException stillBound) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(UPKEEP_IDLE_MS));
+                }
+            }
+        }
+
         @Override
         public ConsensusModule.Context startConsensus() {
             try {
+                if (hasCopied) {
+                    awaitCatchupPort();
+                }
                 return SequencerNode.this.startConsensus();
             } catch (final RuntimeException e) {
                 onStopped(
@@ -333,6 +357,7 @@ public final class SequencerNode implements AutoCloseable {
 
         @Override
         public ClusterBackup startCopy() {
+            hasCopied = true;
             return ClusterBackup.launch(contexts.copy(() -> onLost("copy of the log")));
         }
 

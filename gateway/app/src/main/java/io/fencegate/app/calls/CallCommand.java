@@ -16,7 +16,9 @@ import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
@@ -25,6 +27,8 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.LoginRefusal;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
@@ -98,6 +102,7 @@ public abstract class CallCommand implements Callable<Integer> {
             Hosts.check(configuration);
             throw Refusals.of(unreached, options.directory(terminal));
         } catch (final FencegateException refused) {
+            explainRequiredSignature(refused);
             throw Refusals.of(refused, options.directory(terminal));
         } finally {
             progress.close();
@@ -273,6 +278,17 @@ public abstract class CallCommand implements Callable<Integer> {
     protected final CommandException unreachable(final String facts) {
         Hosts.check(configuration);
         return Refusals.unreachable(facts, options.directory(terminal));
+    }
+
+    /** A missing signature has the verdict of wrong credentials, though these may be right. */
+    private void explainRequiredSignature(final FencegateException failure) {
+        final boolean isLogin = failure instanceof LoginRefusedException login
+                        && login.refusal() == LoginRefusal.WRONG_CREDENTIALS
+                || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
+        if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
+            terminal.say("client.signature.required=true: if the credentials are right, the server did not sign the"
+                    + " login; it may be an older release, have no credentials file, or be an impostor");
+        }
     }
 
     private String waitingFor() {

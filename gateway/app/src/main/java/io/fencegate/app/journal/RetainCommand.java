@@ -110,6 +110,10 @@ public final class RetainCommand implements Callable<Integer> {
                                     .toString()
                             : "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
                                     + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
+            if (isDryRun && removed.positionFirst() > 1) {
+                terminal.say("history before position " + removed.positionFirst() + " would be gone, except for each"
+                        + " resource's last record; segments and bytes count only the space that would be freed");
+            }
             return ExitCode.DONE.code();
         } catch (final JournalForeignException | JournalInUseException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());

@@ -17,7 +17,10 @@ import io.fencegate.client.error.NotOwnerException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.lease.Floor;
 import io.fencegate.client.lease.Lease;
+import io.fencegate.client.lease.LeaseKeeper;
+import io.fencegate.client.lease.LeaseListener;
 import io.fencegate.client.lease.PendingHeal;
+import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.verification.parts.Deadline;
@@ -56,6 +59,33 @@ class AmnesiaTest {
         assertTrue(
                 complaints.stream().anyMatch(line -> line.contains("the holder heals its lease")),
                 complaints::toString);
+    }
+
+    @Test
+    void anInterruptedHealLeavesTheCallerWithTheLeaseAndEndsTheOldKeeper() {
+        try (World world = wiped(World.KEYS)) {
+            final FencegateClient client = world.client();
+            final Lease lease = client.acquire("orders", TTL, Duration.ZERO);
+            final FencedException fenced = assertThrows(FencedException.class, () -> client.open(lease.grant()));
+            final LeaseKeeper keeper = client.keep(lease, new LeaseListener() {
+                @Override
+                public void onDanger(final Lease lease, final long remainingNs) {}
+
+                @Override
+                public void onUnconfirmed(final Lease lease) {}
+
+                @Override
+                public void onLost(final LeaseLoss loss) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+
+            final Lease healed = client.healer().heal(lease.grant(), fenced);
+
+            assertTrue(Thread.interrupted(), "the keeper learnt of the release, and the interrupt was preserved");
+            assertFalse(keeper.isConfirmed());
+            assertEquals(healed.token(), client.describe("orders").token());
+        }
     }
 
     @Test
