@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("jdk")
 class JournalGarbageTest {
-    private static final int OPERATIONS = Boolean.getBoolean("tests.full") ? 1_000_000 : 200_000;
+    private static final int OPERATIONS = 1_000_000;
     private static final int ROUNDS_MAX = 4;
     private static final int FENCES = 20_000;
     private static final int LOCATORS = 1 << 16;
