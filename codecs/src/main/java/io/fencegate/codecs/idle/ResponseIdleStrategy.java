@@ -2,7 +2,7 @@ package io.fencegate.codecs.idle;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * How a client waits for a response by default: it keeps its core for as long as a sleeping server needs to wake up and
@@ -10,39 +10,22 @@ import org.agrona.concurrent.IdleStrategy;
  *
  * <p>One thread; does not allocate.
  */
-public final class ResponseIdleStrategy implements IdleStrategy {
+public final class ResponseIdleStrategy extends TimedIdleStrategy {
     private static final long SPIN_NS = TimeUnit.MICROSECONDS.toNanos(400);
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int SLEEP_DIVISOR = 16;
 
     private final SpinPhase spin = new SpinPhase(SPIN_NS);
-    private boolean isWaiting;
-    private long beganNs;
 
-    @Override
-    public void idle(final int workCount) {
-        if (workCount > 0) {
-            reset();
-        } else {
-            idle();
-        }
+    /** Creates a strategy. */
+    public ResponseIdleStrategy() {
+        super(SystemNanoClock.INSTANCE);
     }
 
     @Override
-    public void idle() {
-        final long nowNs = System.nanoTime();
-        if (!isWaiting) {
-            isWaiting = true;
-            beganNs = nowNs;
-        }
-        final long waitedNs = nowNs - beganNs;
+    void idleAfter(final long waitedNs) {
         if (!spin.tryWait(waitedNs)) {
             LockSupport.parkNanos(Math.min(waitedNs / SLEEP_DIVISOR, SLEEP_MAX_NS));
         }
-    }
-
-    @Override
-    public void reset() {
-        isWaiting = false;
     }
 }

@@ -1,7 +1,6 @@
 package io.fencegate.codecs.idle;
 
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -11,7 +10,7 @@ import org.agrona.concurrent.SystemNanoClock;
  *
  * <p>One thread; does not allocate.
  */
-public final class WakeIdleStrategy implements IdleStrategy {
+public final class WakeIdleStrategy extends TimedIdleStrategy {
     /** Long enough for the next request of a client that sends back to back, in nanoseconds. */
     public static final long SPIN_NS = TimeUnit.MICROSECONDS.toNanos(60);
 
@@ -20,13 +19,10 @@ public final class WakeIdleStrategy implements IdleStrategy {
 
     private final WakeSignal signal;
     private final SpinPhase spin;
-    private final NanoClock clock;
 
     private long sleepMaxMs = SLEEP_MAX_MS;
-    private boolean isWaiting;
     private boolean isArmed;
     private boolean hasTimedOut;
-    private long beganNs;
 
     /**
      * Creates a strategy.
@@ -39,8 +35,8 @@ public final class WakeIdleStrategy implements IdleStrategy {
     }
 
     WakeIdleStrategy(final WakeSignal signal, final long spinNs, final NanoClock clock) {
+        super(clock);
         this.signal = signal;
-        this.clock = clock;
         spin = new SpinPhase(spinNs);
     }
 
@@ -56,7 +52,6 @@ public final class WakeIdleStrategy implements IdleStrategy {
      * @return this
      */
     public WakeIdleStrategy sleepAtMost(final long maxMs) {
-
         sleepMaxMs = maxMs;
         return this;
     }
@@ -67,24 +62,10 @@ public final class WakeIdleStrategy implements IdleStrategy {
     }
 
     @Override
-    public void idle(final int workCount) {
-        if (workCount > 0) {
-            reset();
-        } else {
-            idle();
-        }
-    }
-
-    @Override
-    public void idle() {
-        final long nowNs = clock.nanoTime();
-        if (!isWaiting) {
-            isWaiting = true;
-            beganNs = nowNs;
-        }
+    void idleAfter(final long waitedNs) {
         if (isArmed) {
-            sleep(TimeUnit.NANOSECONDS.toMillis(nowNs - beganNs));
-        } else if (!spin.tryWait(nowNs - beganNs)) {
+            sleep(TimeUnit.NANOSECONDS.toMillis(waitedNs));
+        } else if (!spin.tryWait(waitedNs)) {
             isArmed = true;
             signal.arm();
         }
@@ -92,7 +73,7 @@ public final class WakeIdleStrategy implements IdleStrategy {
 
     @Override
     public void reset() {
-        isWaiting = false;
+        super.reset();
         hasTimedOut = false;
         if (isArmed) {
             isArmed = false;
