@@ -134,18 +134,10 @@ public record ClientConfig(
 
     /** Makes every client of these settings act as one given holder. @param id of that holder @return changed settings */
     public ClientConfig withClientId(final long id) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                id,
-                ingressEndpoints,
-                egressChannel,
-                gatewayChannel,
-                times,
-                connectTimeoutNs,
-                writer,
-                login,
-                idleStrategies,
-                ClientIdPolicy.EXPLICIT);
+        return with(copy -> {
+            copy.clientId = id;
+            copy.clientIdPolicy = ClientIdPolicy.EXPLICIT;
+        });
     }
 
     /** Names the sequencer. @param endpoints of its nodes, {@code 0=host:port,…} @return changed settings */
@@ -161,34 +153,15 @@ public record ClientConfig(
      * @return changed settings
      */
     public ClientConfig withSequencer(final String endpoints, final String channel) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                clientId,
-                endpoints,
-                channel,
-                gatewayChannel,
-                times,
-                connectTimeoutNs,
-                writer,
-                login,
-                idleStrategies,
-                clientIdPolicy);
+        return with(copy -> {
+            copy.ingressEndpoints = endpoints;
+            copy.egressChannel = channel;
+        });
     }
 
     /** Names the gateway. @param channel of its requests @return changed settings */
     public ClientConfig withGateway(final String channel) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                clientId,
-                ingressEndpoints,
-                egressChannel,
-                channel,
-                times,
-                connectTimeoutNs,
-                writer,
-                login,
-                idleStrategies,
-                clientIdPolicy);
+        return with(copy -> copy.gatewayChannel = channel);
     }
 
     /**
@@ -217,34 +190,21 @@ public record ClientConfig(
     }
 
     private ClientConfig with(final CallTimes changed, final long connectNs) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                clientId,
-                ingressEndpoints,
-                egressChannel,
-                gatewayChannel,
-                changed,
-                connectNs,
-                writer,
-                login,
-                idleStrategies,
-                clientIdPolicy);
+        return with(copy -> {
+            copy.times = changed;
+            copy.connectTimeoutNs = connectNs;
+        });
+    }
+
+    private ClientConfig with(final Consumer<Copy> change) {
+        final Copy copy = new Copy(this);
+        change.accept(copy);
+        return copy.build();
     }
 
     /** Sets up the writers. @param settings of each writer @return changed settings */
     public ClientConfig withWriter(final WriterConfig settings) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                clientId,
-                ingressEndpoints,
-                egressChannel,
-                gatewayChannel,
-                times,
-                connectTimeoutNs,
-                settings,
-                login,
-                idleStrategies,
-                clientIdPolicy);
+        return with(copy -> copy.writer = settings);
     }
 
     /**
@@ -261,18 +221,7 @@ public record ClientConfig(
 
     /** Logs in at sequencer and gateway. @param other as whom @return changed settings */
     public ClientConfig withLogin(final Login other) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                clientId,
-                ingressEndpoints,
-                egressChannel,
-                gatewayChannel,
-                times,
-                connectTimeoutNs,
-                writer,
-                other,
-                idleStrategies,
-                clientIdPolicy);
+        return with(copy -> copy.login = other);
     }
 
     /**
@@ -282,18 +231,7 @@ public record ClientConfig(
      * @return changed settings
      */
     public ClientConfig withIdleStrategy(final Supplier<IdleStrategy> strategies) {
-        return new ClientConfig(
-                aeronDirectoryName,
-                clientId,
-                ingressEndpoints,
-                egressChannel,
-                gatewayChannel,
-                times,
-                connectTimeoutNs,
-                writer,
-                login,
-                strategies,
-                clientIdPolicy);
+        return with(copy -> copy.idleStrategies = strategies);
     }
 
     /** Longest time of a blocking call. @return in nanoseconds */
@@ -310,5 +248,49 @@ public record ClientConfig(
     LeaseCalls.Place place(final ClientThread thread, final Consumer<Grant> renewed) {
         final long chance = new SecureRandom().nextLong();
         return new LeaseCalls.Place(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed);
+    }
+
+    /** The components, while some of them are being changed. */
+    private static final class Copy {
+        private String aeronDirectoryName;
+        private long clientId;
+        private String ingressEndpoints;
+        private String egressChannel;
+        private String gatewayChannel;
+        private CallTimes times;
+        private long connectTimeoutNs;
+        private WriterConfig writer;
+        private Login login;
+        private Supplier<IdleStrategy> idleStrategies;
+        private ClientIdPolicy clientIdPolicy;
+
+        Copy(final ClientConfig original) {
+            aeronDirectoryName = original.aeronDirectoryName;
+            clientId = original.clientId;
+            ingressEndpoints = original.ingressEndpoints;
+            egressChannel = original.egressChannel;
+            gatewayChannel = original.gatewayChannel;
+            times = original.times;
+            connectTimeoutNs = original.connectTimeoutNs;
+            writer = original.writer;
+            login = original.login;
+            idleStrategies = original.idleStrategies;
+            clientIdPolicy = original.clientIdPolicy;
+        }
+
+        ClientConfig build() {
+            return new ClientConfig(
+                    aeronDirectoryName,
+                    clientId,
+                    ingressEndpoints,
+                    egressChannel,
+                    gatewayChannel,
+                    times,
+                    connectTimeoutNs,
+                    writer,
+                    login,
+                    idleStrategies,
+                    clientIdPolicy);
+        }
     }
 }
