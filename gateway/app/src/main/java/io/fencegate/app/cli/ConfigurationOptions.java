@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Option;
 
 /**
@@ -108,6 +109,28 @@ public final class ConfigurationOptions {
             }
         }
         return configuration;
+    }
+
+    /**
+     * Reads the configuration and runs a command with it, or with {@code --print-config} only prints it.
+     *
+     * @param terminal of the command
+     * @param json whether a program reads the output
+     * @param flags the command's own flags, by name of the setting
+     * @param command returns its exit code
+     * @return the exit code
+     */
+    public int run(
+            final Terminal terminal,
+            final boolean json,
+            final Map<String, String> flags,
+            final ToIntFunction<Configuration> command) {
+        final Configuration configuration = read(terminal, List.of(), flags);
+        if (printOnly) {
+            print(configuration, terminal, json);
+            return ExitCode.DONE.code();
+        }
+        return command.applyAsInt(configuration);
     }
 
     private static Configuration checked(final List<Source> sources) {

@@ -13,7 +13,6 @@ import io.fencegate.tuning.cpu.CpuList;
 import io.fencegate.tuning.cpu.Jitter;
 import io.fencegate.tuning.cpu.KernelFiles;
 import io.fencegate.tuning.cpu.Topology;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -71,18 +70,16 @@ public final class JitterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Configuration configuration = options.read(terminal, List.of(), Map.of());
-        if (options.printOnly()) {
-            ConfigurationOptions.print(configuration, terminal, output.json());
-        } else {
-            final long durationNs =
-                    Durations.read("--duration", duration, DURATION_MIN_MS).toNanos();
-            final int cpu = core != null
-                    ? core
-                    : Pinning.plan(configuration).eventLoop().id();
-            final Jitter jitter = measure(cpu, durationNs);
-            terminal.print(output.json() ? json(cpu, jitter).toString() : text(cpu, jitter));
-        }
+        return options.run(terminal, output.json(), Map.of(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
+        final long durationNs =
+                Durations.read("--duration", duration, DURATION_MIN_MS).toNanos();
+        final int cpu =
+                core != null ? core : Pinning.plan(configuration).eventLoop().id();
+        final Jitter jitter = measure(cpu, durationNs);
+        terminal.print(output.json() ? json(cpu, jitter).toString() : text(cpu, jitter));
         return ExitCode.DONE.code();
     }
 

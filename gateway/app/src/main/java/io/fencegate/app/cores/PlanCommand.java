@@ -49,13 +49,12 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Configuration configuration = options.read(terminal, List.of(), Map.of());
-        if (options.printOnly()) {
-            ConfigurationOptions.print(configuration, terminal, output.json());
-        } else {
-            final CorePlan plan = Pinning.plan(configuration);
-            terminal.print(output.json() ? json(plan).toString() : text(plan));
-        }
+        return options.run(terminal, output.json(), Map.of(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
+        final CorePlan plan = Pinning.plan(configuration);
+        terminal.print(output.json() ? json(plan).toString() : text(plan));
         return ExitCode.DONE.code();
     }
 

@@ -54,11 +54,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Configuration settings = options.read(terminal, List.of(), Map.of());
-        if (options.printOnly()) {
-            ConfigurationOptions.print(settings, terminal, output.json());
-            return ExitCode.DONE.code();
-        }
+        return options.run(terminal, output.json(), Map.of(), this::execute);
+    }
+
+    private int execute(final Configuration settings) {
         final List<Finding> findings =
                 Doctor.run(effectiveProfile(settings), Gateways.journalOf(settings, options.directory(terminal)));
         boolean failed = false;

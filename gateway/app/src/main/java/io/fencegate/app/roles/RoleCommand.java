@@ -11,7 +11,6 @@ import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Endpoints;
 import io.fencegate.app.launch.Lifetime;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -49,11 +48,10 @@ public abstract class RoleCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        final Configuration configuration = options.read(terminal, List.of(), flags());
-        if (options.printOnly()) {
-            ConfigurationOptions.print(configuration, terminal, output.json());
-            return ExitCode.DONE.code();
-        }
+        return options.run(terminal, output.json(), flags(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
         try (Lifetime lifetime = Lifetime.begin();
                 Assembly assembly = new Assembly(lifetime::isOver)) {
             if (attached) {
