@@ -269,7 +269,16 @@ public final class SequencerNode implements AutoCloseable {
         container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
                 new FailStopService(hosted.service(), config.memberId(), this::onStopped, hosted.counters()),
                 () -> onLost("service container"))));
+        outlastPauses(container.context().aeron().context());
         return consensusModule.context();
+    }
+
+    /**
+     * Only the service reads images on another thread than its conductor's. Closed ones stay mapped for longer than any
+     * pause that the node survives.
+     */
+    private static void outlastPauses(final Aeron.Context service) {
+        service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
     }
 
     private void recordProgress() {

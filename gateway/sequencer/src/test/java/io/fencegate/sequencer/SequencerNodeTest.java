@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.Header;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
@@ -17,6 +19,7 @@ import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -245,5 +248,21 @@ class SequencerNodeTest {
                 new SequencerConfig.Load(IdleMode.SLEEP, 10),
                 new LeaseSettings(LeaseLimits.DEFAULT, SealKey.Source.of()),
                 UpkeepConfig.DEFAULT);
+    }
+
+    @Test
+    void theServiceKeepsClosedImagesLongerThanAPauseThatItSurvives() throws ReflectiveOperationException {
+        try (SequencerNode node =
+                SequencerNode.launch(config(), new EchoService(), counters, UnaryOperator.identity(), listener)) {
+            Await.until(node::isLeader);
+            final Field container = SequencerNode.class.getDeclaredField("container");
+            container.setAccessible(true);
+            final Aeron.Context service = ((ClusteredServiceContainer) container.get(node))
+                    .context()
+                    .aeron()
+                    .context();
+
+            assertTrue(service.resourceLingerDurationNs() > service.interServiceTimeoutNs());
+        }
     }
 }

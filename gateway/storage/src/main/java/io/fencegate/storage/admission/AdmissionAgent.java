@@ -50,6 +50,7 @@ public final class AdmissionAgent implements Agent {
     private final List<Entrance> entrances;
     private final Aeron aeron;
     private final AgentInvoker conductor;
+    private final ImagesInUse inUse;
     private final Endpoints endpoints;
     private final SessionLimits limits;
     private final Logins logins;
@@ -89,6 +90,7 @@ public final class AdmissionAgent implements Agent {
                 new Entrance(GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, replays, limits.withoutPipeline()));
         this.clock = clock;
         conductor = aeron.conductorAgentInvoker();
+        inUse = new ImagesInUse(aeron.context().nanoClock());
     }
 
     /**
@@ -175,8 +177,8 @@ public final class AdmissionAgent implements Agent {
     private void askFor(final String channel) {
         for (final Entrance entrance : entrances) {
             // Called back inside conductor.invoke(), where nothing may be asked of Aeron.
-            subscriptionsAsked.addLong(
-                    aeron.asyncAddSubscription(channel, entrance.requestsStreamId(), arrivals::add, image -> {}));
+            subscriptionsAsked.addLong(aeron.asyncAddSubscription(
+                    channel, entrance.requestsStreamId(), arrivals::add, inUse::onUnavailable));
         }
     }
 
@@ -231,6 +233,7 @@ public final class AdmissionAgent implements Agent {
             switch (admission.poll(nowNs)) {
                 case ADMITTED:
                     ArrayListUtil.fastUnorderedRemove(admissions, i);
+                    inUse.add(admission.requests());
                     admission.entrance().admit(admission, nowNs);
                     work++;
                     break;
@@ -263,6 +266,7 @@ public final class AdmissionAgent implements Agent {
     private int takeBack(final Entrance entrance) {
         int work = 0;
         for (ClientChannel channel = entrance.pollLeft(); channel != null; channel = entrance.pollLeft()) {
+            inUse.remove(channel.requests());
             if (channel.end() == SessionEnd.GATEWAY_CLOSED) {
                 // The driver sends them all away when this gateway is gone: to ask it for each would take long.
                 channel.answers().close();

@@ -69,7 +69,7 @@ class DepartureTest {
         fixture.welcomed(ALICE).close();
     }
 
-    private static IdleStrategy standing(final AtomicBoolean standsStill) {
+    static IdleStrategy standing(final AtomicBoolean standsStill) {
         return new IdleStrategy() {
             private final IdleStrategy idle = WireFixture.idle();
 
