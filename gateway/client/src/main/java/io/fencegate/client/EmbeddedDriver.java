@@ -7,7 +7,11 @@ import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
 /**
@@ -28,8 +32,8 @@ public final class EmbeddedDriver {
     private EmbeddedDriver() {}
 
     /**
-     * Starts a driver in a new directory, which is removed when it closes. Directories that killed processes of this user
-     * left behind are removed first.
+     * Starts a driver in a new directory that only this user can read, and which is removed when it closes. Directories
+     * that killed processes of this user left behind are removed first.
      *
      * @return the driver
      */
@@ -37,7 +41,16 @@ public final class EmbeddedDriver {
         final Path parent =
                 Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
         ClientDriverDirectories.reclaim(parent);
-        return launch(ClientDriverDirectories.newContext(parent));
+        final MediaDriver driver = launch(ClientDriverDirectories.newContext(parent));
+        try {
+            Files.setPosixFilePermissions(
+                    Path.of(driver.aeronDirectoryName()), PosixFilePermissions.fromString("rwx------"));
+        } catch (final IOException refused) {
+            driver.close();
+            throw new UncheckedIOException(
+                    "cannot make the media driver's directory private: dir=" + driver.aeronDirectoryName(), refused);
+        }
+        return driver;
     }
 
     /**
