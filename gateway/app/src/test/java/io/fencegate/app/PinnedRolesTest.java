@@ -2,6 +2,7 @@ package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kernel says on which cores the threads of a running system may be: on those that the configuration names. */
 @Timeout(120)
@@ -71,6 +74,27 @@ class PinnedRolesTest {
             final Set<String> names = places(up.pid()).keySet();
             assertTrue(names.containsAll(List.of("driver", "executor", "gate-line", "seq-0-driver", "seq-0-lookup")));
             assertTrue(names.stream().noneMatch(name -> name.startsWith("/") || name.startsWith("[")), names::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "driver --set driver.cores=LAST, no other thread can have the event loop",
+        "up --nodes 1 --set driver.cores=FIRST --set sequencer.cores=FIRST;FIRST;FIRST;FIRST"
+                + " --set aeron.threading.mode=SHARED --set aeron.shared.idle.strategy=spin, sequencer.cores="
+    })
+    void thePinnedProfileRefusesToShareASpinningCore(final String command, final String cause) throws Exception {
+        final BitSet cores = Affinity.getAffinity();
+        final List<String> args = new ArrayList<>(List.of((command + " --profile pinned --set threads.cores=LAST")
+                .replace("FIRST", Integer.toString(cores.nextSetBit(0)))
+                .replace("LAST", Integer.toString(cores.length() - 1))
+                .replace(';', ',')
+                .split(" ")));
+        args.addAll(List.of("--dir", directory.resolve("system").toString()));
+        try (Spawned server = Spawned.start(directory, args.toArray(new String[0]))) {
+            assertNull(server.line(), "it started");
+            assertEquals(2, server.awaitExit(), server.err());
+            assertTrue(server.err().contains(cause), server.err());
         }
     }
 

@@ -31,8 +31,8 @@ public final class Pinning {
     private final CorePlan plan;
     private final Set<Integer> configuredCores = new TreeSet<>();
 
-    private Pinning(final Configuration configuration) {
-        plan = plan(configuration);
+    private Pinning(final Configuration configuration, final CorePlan plan) {
+        this.plan = plan;
         for (final Setting<List<Integer>> setting : List.of(Settings.DRIVER_CORES, Settings.SEQUENCER_CORES)) {
             if (configuration.get(setting).contains(plan.eventLoop().id())) {
                 throw new ConfigurationException("no other thread can have the event loop's core: core="
@@ -52,23 +52,28 @@ public final class Pinning {
      */
     public static Optional<Pinning> of(final Configuration configuration) {
         return configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED
-                ? Optional.of(new Pinning(configuration))
+                ? Optional.of(new Pinning(configuration, plan(configuration)))
                 : Optional.empty();
     }
 
     /** The layout for this host, around the core that {@code threads.cores} names first, if it names any. */
     static CorePlan plan(final Configuration configuration) {
+        final Optional<Integer> core = chosenCore(configuration);
+        try {
+            return CorePlan.of(new LinuxHost()::text, core);
+        } catch (final IllegalArgumentException unusable) {
+            throw new ConfigurationException(
+                    unusable.getMessage() + "; give the process the cores, or use --profile laptop");
+        }
+    }
+
+    private static Optional<Integer> chosenCore(final Configuration configuration) {
         final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
         if (cores.size() > 1 && configuration.get(Settings.THREADS_MODE) != ThreadsMode.DEDICATED) {
             throw new ConfigurationException("threads.mode=pinned takes one core, the event loop's: threads.cores="
                     + configuration.text(Settings.THREADS_CORES) + "; name one, or none");
         }
-        try {
-            return CorePlan.of(new LinuxHost()::text, cores.stream().findFirst());
-        } catch (final IllegalArgumentException unusable) {
-            throw new ConfigurationException(
-                    unusable.getMessage() + "; give the process the cores, or use --profile laptop");
-        }
+        return cores.stream().findFirst();
     }
 
     /**
@@ -82,17 +87,29 @@ public final class Pinning {
     }
 
     /**
-     * Keeps a driver or a sequencer off the core that a pinned gateway with the same settings takes.
+     * Plans for a driver or a sequencer, which stays off the core that a pinned gateway with the same settings takes.
      *
      * @param configuration of the process
-     * @return the verified affinities; empty in the other modes, and where this process has no choice of cores
+     * @return empty in the other modes, and where this process has no choice of cores
+     * @throws ConfigurationException if the settings for cores contradict each other
      */
-    public static Optional<String> keepOffEventLoopCore(final Configuration configuration) {
-        try {
-            return of(configuration).map(pinning -> pinning.apply(false));
-        } catch (final ConfigurationException confinedByOperator) {
+    public static Optional<Pinning> besideGateway(final Configuration configuration) {
+        if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
             return Optional.empty();
         }
+        final Optional<Integer> core = chosenCore(configuration);
+        final CorePlan plan;
+        try {
+            plan = CorePlan.of(new LinuxHost()::text, core);
+        } catch (final IllegalArgumentException confinedByOperator) {
+            return Optional.empty();
+        }
+        return Optional.of(new Pinning(configuration, plan));
+    }
+
+    /** As {@link #apply()}, in a process without an event loop. @return the verified affinities */
+    public String keepOffEventLoopCore() {
+        return apply(false);
     }
 
     private String apply(final boolean hasEventLoop) {

@@ -70,12 +70,14 @@ final class ThreadLayout {
      * @throws ConfigurationException that names two that would keep each other waiting
      */
     static void requireApart(final PinnedThreads others, final Configuration configuration) {
-        if (others.isEmpty() || configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED) {
+        if (others.isEmpty()) {
             return;
         }
         final Processors processors = Processors.ofMachine();
         requireApartFromDriver(others, configuration, processors);
-        PinnedThreads.requireApart(others, pinned(configuration, processors.ofOthers()));
+        if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
+            PinnedThreads.requireApart(others, pinned(configuration, processors.ofOthers()));
+        }
     }
 
     private static void requireApartFromDriver(

@@ -9,6 +9,7 @@ import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code driver}: moves messages. */
@@ -40,9 +41,10 @@ public final class DriverCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
         final String aeronDirectory =
                 Drivers.launch(configuration, directory, assembly).aeronDirectoryName();
-        Pinning.keepOffEventLoopCore(configuration).ifPresent(terminal()::say);
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::say);
         return new Endpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
     }
 }

@@ -14,6 +14,7 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -56,6 +57,7 @@ public final class SequencerCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
         final Path own = StateDirectory.sequencer(directory);
         final SealKey.Source keys = SealKeyFile.configured(configuration)
                 .<SealKey.Source>map(file -> file::all)
@@ -65,7 +67,7 @@ public final class SequencerCommand extends RoleCommand {
                 ? Sequencers.launch(configuration, own, keys, admission, assembly)
                 : Sequencers.launchNode(configuration, node, own, keys, admission, assembly);
         Admissions.announce(admission, terminal());
-        Pinning.keepOffEventLoopCore(configuration).ifPresent(terminal()::say);
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::say);
         return new Endpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);
     }
 }
