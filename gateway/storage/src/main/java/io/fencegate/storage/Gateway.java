@@ -182,9 +182,10 @@ public final class Gateway implements AutoCloseable {
         admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
         admissionRunner = scheduler.run(
                 admission,
-                config.threading().isWoken()
-                        ? WakeIdleStrategy.timerOnly()
-                        : config.threading().admission().get());
+                wakingDriver(
+                        config.threading().isWoken()
+                                ? WakeIdleStrategy.timerOnly()
+                                : config.threading().admission().get()));
 
         // 3. The fence table: its memory is taken now.
         final FenceLimits limits = config.fences();
@@ -261,14 +262,21 @@ public final class Gateway implements AutoCloseable {
         final ReplaySource source =
                 new ReplaySource(journal, config.journal().directory(), config.durability(), errors, clock.nanoTime());
         final ReplayAgent agent = new ReplayAgent(source, replays, errands, counters, clock);
-        final IdleStrategy idle = config.threading().admission().get();
-        runOnDisk(agent, agent::hasWork, new WorkCountIdleStrategy(workCount -> {
+        runOnDisk(
+                agent,
+                agent::hasWork,
+                wakingDriver(config.threading().admission().get()));
+    }
+
+    /** For an agent that sends responses beside the event loop. */
+    private IdleStrategy wakingDriver(final IdleStrategy idle) {
+        return new WorkCountIdleStrategy(workCount -> {
             final EventLoop started = eventLoop;
             if (workCount > 0 && started != null) {
                 started.onBackgroundResponse();
             }
             idle.idle(workCount);
-        }));
+        });
     }
 
     private void startLine() {

@@ -122,7 +122,9 @@ public final class GatewayConnection implements AutoCloseable {
      * @return fragments that were read
      */
     public int poll(final int limit) {
-        login.flush(requests);
+        if (login.flush(requests) && !gateway.isIpc()) {
+            driver.onPublished();
+        }
         if (!gateway.isIpc()) {
             driver.poll();
         }

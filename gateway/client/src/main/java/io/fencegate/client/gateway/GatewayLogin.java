@@ -67,11 +67,13 @@ final class GatewayLogin implements FragmentHandler {
         return isUnderWay;
     }
 
-    /** Sends what is to be said, as soon as that gets through. */
-    void flush(final ExclusivePublication requests) {
+    /** Sends what is to be said, as soon as that gets through. Returns whether it sent anything. */
+    boolean flush(final ExclusivePublication requests) {
         if (length > 0 && requests.offer(message, 0, length) > 0) {
             length = 0;
+            return true;
         }
+        return false;
     }
 
     @Override
