@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.snapshot;
 
+import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.snapshot.MessageHeaderEncoder;
 import io.fencegate.codecs.snapshot.SnapshotAccessEncoder;
@@ -307,6 +308,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
 
     private void put(final int templateId, final int encodedLength) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encodedLength;
+        SchemaHistory.SNAPSHOT.stamp(buffer);
         tally.onRecord(templateId, buffer, 0, length);
         sink.onRecord(buffer, 0, length);
     }
