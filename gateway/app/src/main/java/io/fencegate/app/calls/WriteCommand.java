@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "write",
         description = "Open a resource with a ticket and write to it: one record per line of standard input, or one"
                 + " per --file, of at most 64 KiB. Lines are pipelined, and receipts are printed in order; writing"
-                + " continues if nobody reads them. A repeated call with the same ticket continues after its last"
+                + " continues if the output is closed. A repeated call with the same ticket continues after its last"
                 + " accepted record. If the sequencer was rebuilt and the lease is still the ticket's, the lease is"
                 + " acquired again and the new ticket is printed.",
         footer = {
