@@ -35,11 +35,6 @@ final class Scheduler {
         this.failStop = failStop;
     }
 
-    /** Starts the line, before or after the agents that it feeds. @return what ends it */
-    AgentRunner runLine(final Agent line) {
-        return runLine(line, threading.line().get(), () -> {});
-    }
-
     /** Starts an event loop that has to be woken whenever another agent has done work. @return what ends it */
     AgentRunner runLine(final Agent line, final IdleStrategy idle, final Runnable wake) {
         wakeLine = wake;

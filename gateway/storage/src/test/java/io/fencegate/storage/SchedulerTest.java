@@ -112,7 +112,7 @@ class SchedulerTest {
         final Threading threading =
                 new Threading(mode, sleepMaxNs, WireFixture::idle, WireFixture::idle, WireFixture::idle, Thread::new);
         scheduler = new Scheduler(threading, (agent, cause) -> failures.add(agent + ": " + cause.getMessage()));
-        running.add(scheduler.runLine(line));
+        running.add(scheduler.runLine(line, WireFixture.idle(), () -> {}));
         runOnDemand(syncs);
     }
 

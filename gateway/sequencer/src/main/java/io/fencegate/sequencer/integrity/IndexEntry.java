@@ -3,6 +3,7 @@ package io.fencegate.sequencer.integrity;
 import io.aeron.Aeron;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.fencegate.core.grant.Token;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -11,9 +12,6 @@ import java.util.List;
 /** An entry of Aeron's {@code recording.log}: a leadership term, or one part of a snapshot. Immutable. */
 record IndexEntry(long recordingId, long term, long base, long position, long timestamp, int serviceId, int type) {
     static final int LENGTH = 64;
-
-    /** A token has 23 bits for the term. */
-    static final long TERM_LIMIT = 1L << 23;
 
     /** Decodes the whole entries, in file order. */
     static List<IndexEntry> decode(final ByteBuffer file) {
@@ -47,7 +45,7 @@ record IndexEntry(long recordingId, long term, long base, long position, long ti
     boolean isWellFormed() {
         return (isTerm() || isSnapshot() || isInvalidatedSnapshot())
                 && term >= 0
-                && term < TERM_LIMIT
+                && term <= Token.TERM_MAX
                 && isPosition(base)
                 && (isPosition(position) || isTerm() && position == Aeron.NULL_VALUE)
                 && (serviceId == Aeron.NULL_VALUE || serviceId == 0 && !isTerm());

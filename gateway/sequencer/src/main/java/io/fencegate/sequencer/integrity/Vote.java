@@ -2,6 +2,7 @@ package io.fencegate.sequencer.integrity;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.NodeStateFile;
+import io.fencegate.core.grant.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ record Vote(long term, long position, long timestamp) {
         } catch (final RuntimeException invalid) {
             throw new DamagedFileException(file, invalid.getMessage());
         }
-        if (vote.term < Aeron.NULL_VALUE || vote.term >= IndexEntry.TERM_LIMIT) {
+        if (vote.term < Aeron.NULL_VALUE || vote.term > Token.TERM_MAX) {
             throw new DamagedFileException(file, "invalid term " + vote.term);
         }
         return vote;
