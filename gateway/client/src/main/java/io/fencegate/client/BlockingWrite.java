@@ -81,7 +81,8 @@ final class BlockingWrite {
     private void begin() {
         if (link.isClosed() || window.size() > 0) {
             throw new IllegalStateException(
-                    "no blocking write now: closed=" + link.isClosed() + " pending=" + window.size());
+                    (link.isClosed() ? "The writer is closed" : "Poll for the pending writes before a blocking write")
+                            + ": closed=" + link.isClosed() + " pending=" + window.size());
         }
         timer.begin(link.gateway().config().callTimeoutNs());
         isUnderWay = true;
@@ -170,7 +171,7 @@ final class BlockingWrite {
     }
 
     private FencegateException unsent() {
-        return new NotReachableException(
+        return NotReachableException.ofGateway(
                 "unreachable=gateway unsent=write resource=" + link.grant().resource(),
                 link.gateway().lastError());
     }

@@ -102,7 +102,8 @@ public record ClientConfig(
         Objects.requireNonNull(idleStrategies, "idleStrategies");
         Objects.requireNonNull(clientIdPolicy, "clientIdPolicy");
         if (connectTimeoutNs <= 0) {
-            throw new IllegalArgumentException("a timeout is not positive: connectTimeoutNs=" + connectTimeoutNs);
+            throw new IllegalArgumentException(
+                    "the connect timeout must be positive: connectTimeoutNs=" + connectTimeoutNs);
         }
     }
 

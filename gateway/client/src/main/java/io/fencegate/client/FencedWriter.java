@@ -229,7 +229,7 @@ public final class FencedWriter implements AutoCloseable {
 
     private void checkNotClosed() {
         if (link.isClosed()) {
-            throw new IllegalStateException("closed=true resource=" + resource());
+            throw new IllegalStateException("The writer is closed: resource=" + resource() + ". Open a new one.");
         }
     }
 

@@ -48,7 +48,7 @@ final class GatewayCalls {
         }
         final byte[] payload = reply.payload();
         if (payloadCrc.compute(new UnsafeBuffer(payload), 0, payload.length) != reply.payloadCrc()) {
-            throw new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, "found=by the client in a read's answer");
+            throw new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, "detectedBy=client during=read");
         }
         final GatewayReply.RecordPlace place = reply.record();
         return new LastRecord(resource, place.token(), place.sequence(), place.generation(), place.position(), payload);

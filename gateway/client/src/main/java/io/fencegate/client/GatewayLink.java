@@ -92,7 +92,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
 
     private Aeron driver() {
         if (isClosed) {
-            throw new IllegalStateException("the client of this replay is closed");
+            throw new IllegalStateException("The replay's client is closed. Start a new replay on an open client.");
         }
         return link.get();
     }
@@ -230,7 +230,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
             return new RefusedException(helloRefusal, "", 0, "refused=Hello");
         }
         final String refusal = helloRefusal == null ? "" : " verdict=" + helloRefusal;
-        return new NotReachableException(
+        return NotReachableException.ofGateway(
                 "unreachable=gateway channel=" + config.gatewayChannel() + " " + facts + refusal, link.lastError());
     }
 

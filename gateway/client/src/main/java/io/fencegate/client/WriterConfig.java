@@ -28,14 +28,15 @@ public record WriterConfig(int retransmitLength, int writesMax, long writeTimeou
     /** Checks the settings. */
     public WriterConfig {
         if (retransmitLength < RETRANSMIT_LENGTH_MIN || retransmitLength > RETRANSMIT_LENGTH_MAX) {
-            throw new IllegalArgumentException("out of range: retransmitLength=" + retransmitLength + " min="
-                    + RETRANSMIT_LENGTH_MIN + " max=" + RETRANSMIT_LENGTH_MAX);
+            throw new IllegalArgumentException("the retransmit buffer length is out of range: retransmitLength="
+                    + retransmitLength + " min=" + RETRANSMIT_LENGTH_MIN + " max=" + RETRANSMIT_LENGTH_MAX);
         }
         if (writesMax < 1 || writesMax > WRITES_MAX_MAX) {
-            throw new IllegalArgumentException("out of range: writesMax=" + writesMax + " min=1 max=" + WRITES_MAX_MAX);
+            throw new IllegalArgumentException("the maximum number of pending writes is out of range: writesMax="
+                    + writesMax + " min=1 max=" + WRITES_MAX_MAX);
         }
         if (writeTimeoutNs <= 0) {
-            throw new IllegalArgumentException("a timeout is not positive: writeTimeoutNs=" + writeTimeoutNs);
+            throw new IllegalArgumentException("the write timeout must be positive: writeTimeoutNs=" + writeTimeoutNs);
         }
     }
 

@@ -168,7 +168,7 @@ final class WriterLink {
     private FencegateException timedOut() {
         final long sequence = writer.life().doubtFirst();
         return sequence == 0
-                ? new NotReachableException(
+                ? NotReachableException.ofGateway(
                         "unreachable=gateway unsent=writes resource=" + grant.resource(), gateway.lastError())
                 : unanswered(sequence);
     }

@@ -26,6 +26,9 @@ public final class AcknowledgedWritesLostException extends FencegateException {
     public AcknowledgedWritesLostException(
             final String resource, final long token, final long sequenceTold, final long sequenceFound) {
         super(
+                new Explanation(
+                        "The gateway has lost writes that it acknowledged",
+                        "Run fencegate audit --verify before writing under a new grant."),
                 "acknowledgedWritesLost=true resource=" + resource + " token=" + Token.describe(token)
                         + " sequenceTold=" + sequenceTold + " sequenceFound=" + sequenceFound,
                 null);

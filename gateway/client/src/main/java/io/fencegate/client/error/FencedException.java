@@ -26,6 +26,7 @@ public abstract class FencedException extends RefusedException {
             final long fenceClientId,
             final long proof) {
         super(
+                Explanation.ofFence(verdict, fenceToken, fenceClientId),
                 verdict,
                 resource,
                 ourToken,

@@ -8,7 +8,24 @@ package io.fencegate.client.error;
 public abstract class FencegateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String details;
+
     FencegateException(final String message, final Throwable cause) {
         super(message, cause);
+        this.details = message;
+    }
+
+    FencegateException(final Explanation explanation, final String details, final Throwable cause) {
+        super(explanation.message(details), cause);
+        this.details = details;
+    }
+
+    /**
+     * Returns the values in the message, for callers that supply their own explanation.
+     *
+     * @return the {@code name=value} pairs, or the whole message if they are not kept separately
+     */
+    public String details() {
+        return details;
     }
 }

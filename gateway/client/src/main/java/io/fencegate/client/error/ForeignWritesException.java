@@ -26,6 +26,9 @@ public final class ForeignWritesException extends FencegateException {
     public ForeignWritesException(
             final String resource, final long token, final long sequenceSent, final long sequenceFound) {
         super(
+                new Explanation(
+                        "Another writer has written with the same ticket",
+                        "Use a ticket in one writer at a time, and acquire a new lease."),
                 "foreignWrites=true resource=" + resource + " token=" + Token.describe(token) + " sequenceSent="
                         + sequenceSent + " sequenceFound=" + sequenceFound,
                 null);

@@ -31,11 +31,12 @@ public final class GatewayWentBackException extends FencegateException {
             final long journalIdFound,
             final long generationFound) {
         super(
-                "the gateway went back: it has another journal than before, or an earlier generation of it;"
-                        + " acknowledged writes may be gone, so find out why before you write under a new grant:"
-                        + " journalIdKnown=" + HexFormat.of().toHexDigits(journalIdKnown) + " generationKnown="
-                        + generationKnown + " journalIdFound=" + HexFormat.of().toHexDigits(journalIdFound)
-                        + " generationFound=" + generationFound,
+                new Explanation(
+                        "The gateway's journal was replaced or restored, so acknowledged writes may be lost",
+                        "Run fencegate audit --verify before writing under a new grant."),
+                "journalIdKnown=" + HexFormat.of().toHexDigits(journalIdKnown) + " generationKnown=" + generationKnown
+                        + " journalIdFound=" + HexFormat.of().toHexDigits(journalIdFound) + " generationFound="
+                        + generationFound,
                 null);
         this.journalIdKnown = journalIdKnown;
         this.generationKnown = generationKnown;

@@ -41,6 +41,9 @@ public final class InDoubtException extends FencegateException {
             final long fenceToken,
             final long fenceClientId) {
         super(
+                new Explanation(
+                        "Writes received no response and the retry was refused, so their outcome is unknown",
+                        "Replay the resource or run fencegate audit to see which were accepted."),
                 "inDoubt=" + sequenceFirst + ".." + sequenceLast + " resource=" + resource + " token="
                         + Token.describe(token) + " verdict=" + verdict
                         + (fenceToken == 0

@@ -29,6 +29,7 @@ public class LeaseRefusedException extends FencegateException {
     LeaseRefusedException(
             final LeaseVerdict verdict, final String resource, final long currentToken, final String facts) {
         super(
+                Explanation.of(verdict),
                 "verdict=" + verdict + " resource=" + resource
                         + (currentToken == 0 ? "" : " currentToken=" + Token.describe(currentToken)) + facts,
                 null);

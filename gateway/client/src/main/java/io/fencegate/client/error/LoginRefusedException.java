@@ -21,7 +21,10 @@ public class LoginRefusedException extends FencegateException {
      * @param facts more of them
      */
     public LoginRefusedException(final LoginRefusal refusal, final String name, final String facts) {
-        super("refusal=" + refusal + (name.isEmpty() ? "" : " name=" + name) + " " + facts, null);
+        super(
+                Explanation.of(refusal),
+                "refusal=" + refusal + (name.isEmpty() ? "" : " name=" + name) + " " + facts,
+                null);
         this.refusal = refusal;
         this.name = name;
     }

@@ -16,6 +16,25 @@ public class NotReachableException extends FencegateException {
      * @param cause what the transport said last, or null
      */
     public NotReachableException(final String facts, final Throwable cause) {
-        super(facts + (cause == null ? "" : " cause=" + cause.getMessage()), cause);
+        super(withCause(facts, cause), cause);
+    }
+
+    NotReachableException(final Explanation explanation, final String facts, final Throwable cause) {
+        super(explanation, withCause(facts, cause), cause);
+    }
+
+    /**
+     * Creates an exception for an unavailable gateway.
+     *
+     * @param facts details as {@code name=value} pairs
+     * @param cause the last transport error, or null
+     * @return the exception
+     */
+    public static NotReachableException ofGateway(final String facts, final Throwable cause) {
+        return new NotReachableException(Explanation.GATEWAY_UNAVAILABLE, facts, cause);
+    }
+
+    private static String withCause(final String facts, final Throwable cause) {
+        return cause == null ? facts : facts + " cause=" + cause.getMessage();
     }
 }

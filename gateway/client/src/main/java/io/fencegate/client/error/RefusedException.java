@@ -24,7 +24,17 @@ public class RefusedException extends FencegateException {
      * @param facts more of them, or an empty string
      */
     public RefusedException(final Verdict verdict, final String resource, final long token, final String facts) {
+        this(Explanation.of(verdict), verdict, resource, token, facts);
+    }
+
+    RefusedException(
+            final Explanation explanation,
+            final Verdict verdict,
+            final String resource,
+            final long token,
+            final String facts) {
         super(
+                explanation,
                 "verdict=" + verdict + " resource=" + resource + (token == 0 ? "" : " token=" + Token.describe(token))
                         + (facts.isEmpty() ? "" : " " + facts),
                 null);

@@ -44,6 +44,9 @@ public final class WriteUnansweredException extends NotReachableException {
             final long sequenceLast,
             final Throwable cause) {
         super(
+                new Explanation(
+                        "A write received no response and may have been accepted",
+                        "Reopen the writer and check the last accepted sequence before retrying."),
                 "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence
                         + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : ""),
                 cause);

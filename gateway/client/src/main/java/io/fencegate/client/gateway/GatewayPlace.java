@@ -61,8 +61,8 @@ public final class GatewayPlace {
         }
         final String control = requests.remove(CommonContext.MDC_CONTROL_PARAM_NAME);
         if (!requests.isUdp() || control == null || requests.get(CommonContext.ENDPOINT_PARAM_NAME) == null) {
-            throw new IllegalArgumentException("the gateway's channel is neither aeron:ipc nor"
-                    + " aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
+            throw new IllegalArgumentException("the gateway channel must be aeron:ipc or "
+                    + "aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
         }
         return new GatewayPlace(requests.toString(), "aeron:udp?control-mode=response|control=" + control, login);
     }

@@ -76,8 +76,10 @@ public final class Healer {
     private PendingHeal begin(final Grant grant, final FencedException refusal) {
         final boolean isOfGrant = refusal.resource().equals(grant.resource()) && refusal.token() == grant.token();
         if (!isOfGrant || refusal.fenceToken() == 0) {
-            throw new IllegalArgumentException("not the refusal of this grant's open: resource=" + grant.resource()
-                    + " token=" + Token.describe(grant.token()) + " refusal=" + refusal.getMessage());
+            throw new IllegalArgumentException(
+                    "healing needs the exception thrown when this grant was opened, with a fence token: " + "resource="
+                            + grant.resource() + " token=" + Token.describe(grant.token()) + " refusal="
+                            + refusal.getMessage());
         }
         final Fence fence = new Fence(refusal.fenceToken(), refusal.fenceClientId(), refusal.proof());
         final PendingHeal pending = new PendingHeal(engine, new HealSession(grant, fence, engine.requestIds()));

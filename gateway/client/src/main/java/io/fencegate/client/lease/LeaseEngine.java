@@ -233,8 +233,8 @@ final class LeaseEngine implements AutoCloseable {
             count += kind.isInstance(task) && !task.isOver() ? 1 : 0;
         }
         if (count >= limit) {
-            throw new IllegalStateException("As many are under way as may: kind=" + kind.getSimpleName() + " limit="
-                    + limit + ". Poll the client until some are done, or close some.");
+            throw new IllegalStateException("Too many operations are in progress: kind=" + kind.getSimpleName()
+                    + " limit=" + limit + ". Poll the client until some complete, or close some.");
         }
     }
 
@@ -280,28 +280,28 @@ final class LeaseEngine implements AutoCloseable {
         final boolean isInterrupted = Thread.currentThread().isInterrupted();
         if (isInterrupted && !command.isTimedOut()) {
             return new NotReachableException(
-                    "The thread was interrupted: " + facts + ". The call may be made again.", null);
+                    "The thread was interrupted: " + facts + ". The call can be retried.", null);
         }
         if (logins.refusal() != null && !isConnected) {
             return new LoginRefusedException(logins.refusal(), logins.name(), facts);
         }
         if (!link.isConnected()) {
             return new NotReachableException(
-                    "There is no live media driver to reach the sequencer by: " + facts
-                            + ". Start the driver; the client connects by itself.",
+                    "Cannot reach the sequencer without a running media driver: " + facts
+                            + ". Start the driver; the client reconnects automatically.",
                     link.lastError());
         }
         if (isConnected) {
             return new NotReachableException(
-                    "The sequencer did not answer: " + facts
-                            + ". Check that a majority of its nodes runs and is connected.",
+                    "The sequencer did not respond: " + facts
+                            + ". Check that a majority of its nodes are running and connected.",
                     null);
         }
         final Throwable cause = connection.lastError();
         return new NotReachableException(
-                "No node of the sequencer answered: " + facts
-                        + ". Check that its nodes run, that these are their ingress endpoints and nobody else's, and"
-                        + " that they reach this machine's egress channel.",
+                "No sequencer node responded: " + facts
+                        + ". Check that the nodes are running, that these are their ingress endpoints, and that"
+                        + " they can reach this client's egress channel.",
                 cause == null ? link.lastError() : cause);
     }
 

@@ -72,7 +72,8 @@ public final class PendingHeal implements LeaseTask {
             case REFUSED -> throw Outcomes.refusal(resource(), session.refused().token(), last.answer());
             case TIMED_OUT -> throw unreachable;
             default ->
-                throw new IllegalStateException("The heal is not done: resource=" + resource() + ". Poll the client.");
+                throw new IllegalStateException("The heal has not completed: resource=" + resource()
+                        + ". Poll the client until isDone() returns true.");
         };
     }
 

@@ -81,8 +81,8 @@ public final class PendingLease implements LeaseTask {
             case CANCELLED -> throw new WaitCancelledException(acquire.resource());
             case TIMED_OUT -> throw unreachable;
             default ->
-                throw new IllegalStateException(
-                        "The acquire is not done: resource=" + acquire.resource() + ". Poll the client.");
+                throw new IllegalStateException("The acquire has not completed: resource=" + acquire.resource()
+                        + ". Poll the client until isDone() returns true.");
         };
     }
 

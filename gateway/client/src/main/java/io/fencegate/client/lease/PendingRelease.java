@@ -51,8 +51,8 @@ public final class PendingRelease implements LeaseTask {
      */
     public void check() {
         if (!isDone()) {
-            throw new IllegalStateException(
-                    "The release is not done: resource=" + grant.resource() + ". Poll the client.");
+            throw new IllegalStateException("The release has not completed: resource=" + grant.resource()
+                    + ". Poll the client until isDone() returns true.");
         }
         if (release.isTimedOut()) {
             throw unreachable == null ? engine.unreachable(release) : unreachable;

@@ -118,7 +118,9 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
             found = DriverProbe.open(aeronDirectoryName);
             if (found == null || !isAlive(found)) {
                 lastError = new IllegalStateException(
-                        found == null ? "no driver's file in the directory" : "the driver there gives no heartbeat");
+                        found == null
+                                ? "the directory has no initialized cnc.dat file"
+                                : "the media driver's heartbeat has stopped");
                 return;
             }
             guard = new UnmapGuard(thread);
@@ -190,7 +192,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
                 throw new NotReachableException(
                         "There is no live media driver: unreachable=mediaDriver directory=" + aeronDirectoryName
                                 + " waitedMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
-                                + ". Start one there, or name the directory of the one that runs.",
+                                + ". Start one in that directory, or configure the directory of a running driver.",
                         lastError);
             }
             timer.idle(0);

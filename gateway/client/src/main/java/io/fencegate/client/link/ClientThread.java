@@ -53,8 +53,8 @@ public final class ClientThread {
      */
     public void enterAlone() {
         if (!enter()) {
-            throw new IllegalStateException("A listener may only call what does not block or poll: thread="
-                    + Thread.currentThread().getName() + ". Do it after the poll that called the listener.");
+            throw new IllegalStateException("A listener may not call a method that blocks or polls: thread="
+                    + Thread.currentThread().getName() + ". Make the call after the listener has returned.");
         }
     }
 
@@ -81,7 +81,8 @@ public final class ClientThread {
     }
 
     private static IllegalStateException concurrent(final Thread current, final Thread other) {
-        return new IllegalStateException("Two threads use one client at once: thread=" + current.getName() + " inside="
-                + other.getName() + ". Give each thread a client of its own, or let one agent own it.");
+        return new IllegalStateException(
+                "Two threads are using one FencegateClient concurrently: thread=" + current.getName() + " inside="
+                        + other.getName() + ". Use it from one thread at a time, or give each thread its own client.");
     }
 }

@@ -52,7 +52,7 @@ final class DriverProbe implements AutoCloseable {
             }
             return probe;
         } catch (final IllegalArgumentException | IndexOutOfBoundsException ex) {
-            throw new IllegalStateException("no media driver's file: " + file, ex);
+            throw new IllegalStateException("not a valid media driver file: " + file, ex);
         } finally {
             if (probe == null) {
                 BufferUtil.free(mapped);
@@ -65,7 +65,7 @@ final class DriverProbe implements AutoCloseable {
             return channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
         } catch (final IOException unreadable) {
             // Also on a thread that is interrupted.
-            throw new IllegalStateException("the media driver's file cannot be mapped: " + file, unreadable);
+            throw new IllegalStateException("cannot map the media driver file: " + file, unreadable);
         }
     }
 

@@ -59,8 +59,8 @@ public final class Login {
         }
         final byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
         if (bytes.length < SECRET_LENGTH_MIN || bytes.length > SECRET_LENGTH_MAX) {
-            throw new IllegalArgumentException("a secret has " + SECRET_LENGTH_MIN + " to " + SECRET_LENGTH_MAX
-                    + " bytes: name=" + name + " length=" + bytes.length);
+            throw new IllegalArgumentException("a secret must be " + SECRET_LENGTH_MIN + " to " + SECRET_LENGTH_MAX
+                    + " bytes long: name=" + name + " length=" + bytes.length);
         }
         return new Login(new Principal(name), bytes, false);
     }

@@ -28,13 +28,13 @@ public final class LoginFile {
         final int colon = line.indexOf(':');
         if (colon < 0 || line.indexOf('\n') >= 0) {
             throw new IllegalArgumentException(
-                    "the file holds no credentials, which are one line name:secret: file=" + file);
+                    "a credentials file must contain one line of the form name:secret: file=" + file);
         }
         try {
             return Login.of(line.substring(0, colon), line.substring(colon + 1));
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the file holds no credentials: file=" + file + " reason=" + e.getMessage(), e);
+                    "invalid credentials file: file=" + file + " reason=" + e.getMessage(), e);
         }
     }
 }

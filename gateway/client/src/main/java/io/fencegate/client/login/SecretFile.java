@@ -35,16 +35,15 @@ public final class SecretFile {
         final String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
         final boolean isReadOnlyForOthers = mode.matches("..-.--.--");
         if (!isReadOnlyForOthers || mode.endsWith("r--") && !Boolean.parseBoolean(System.getenv(OVERRIDE))) {
-            throw new IllegalArgumentException(
-                    "others than its owner may use the " + content + ": file=" + file + " mode=" + mode
-                            + "; run chmod 600 '" + file + "' (640 to let its group read it)"
-                            + (isReadOnlyForOthers ? ", or set " + OVERRIDE + "=true" : ""));
+            throw new IllegalArgumentException("the " + content + " file is accessible to other users: file=" + file
+                    + " mode=" + mode + "; run chmod 600 '" + file + "' (640 to let its group read it)"
+                    + (isReadOnlyForOthers ? ", or set " + OVERRIDE + "=true" : ""));
         }
         try (InputStream in = Files.newInputStream(file)) {
             final byte[] bytes = in.readNBytes(lengthMax + 1);
             if (bytes.length > lengthMax) {
                 throw new IllegalArgumentException(
-                        "the file holds no " + content + ", it is too long: file=" + file + " lengthMax=" + lengthMax);
+                        "the " + content + " file is too long: file=" + file + " lengthMax=" + lengthMax);
             }
             return TextFiles.decode(bytes);
         }

@@ -131,7 +131,7 @@ public final class RecordReplay implements AutoCloseable {
 
     /** What a caller throws who has waited for too long. @return with the reason why the gateway was not reached */
     public NotReachableException unreachable() {
-        return new NotReachableException(
+        return NotReachableException.ofGateway(
                 "unreachable=gateway resource=" + range.resource() + " "
                         + (lossReason.isEmpty() ? "replay=unanswered" : lossReason),
                 null);
@@ -155,7 +155,8 @@ public final class RecordReplay implements AutoCloseable {
             throw end;
         }
         if (isClosed) {
-            throw new IllegalStateException("closed=true replay=" + range.resource());
+            throw new IllegalStateException(
+                    "The replay is closed: resource=" + range.resource() + ". Start a new one.");
         }
         final long nowNs = place.timer().nowNs();
         if (session == null) {
@@ -295,7 +296,7 @@ public final class RecordReplay implements AutoCloseable {
             }
             if (payloadCrc.compute(record.payload(), 0, record.payload().capacity()) != crc) {
                 end = new RefusedException(
-                        Verdict.CORRUPT_PAYLOAD, range.resource(), 0, "found=by the client in a replayed record");
+                        Verdict.CORRUPT_PAYLOAD, range.resource(), 0, "detectedBy=client during=replay");
                 return;
             }
             last.identity(record.token(), record.sequence(), record.generation(), record.position());

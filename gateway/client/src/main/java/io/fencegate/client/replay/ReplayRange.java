@@ -23,7 +23,9 @@ public record ReplayRange(String resource, long position, long token, long seque
         final boolean isWrite = token == 0 && sequence == 0 || Token.isValid(token) && sequence > 0;
         if (position < 0 || !isWrite) {
             throw new IllegalArgumentException(
-                    "out of range: position=" + position + " token=" + token + " sequence=" + sequence);
+                    "invalid replay start: position=" + position + " token=" + token + " sequence=" + sequence
+                            + "; the position must not be negative, and token and sequence must both be 0 or both "
+                            + "be valid");
         }
     }
 

@@ -136,7 +136,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
             return 1;
         }
         if (connectTimer.isExpired(nowNs)) {
-            lastError = new IllegalStateException("no node answered in time: step=" + connecting.state());
+            lastError = new IllegalStateException("timed out connecting to the sequencer: step=" + connecting.state());
             drop(nowNs);
         }
         return 0;

@@ -23,7 +23,9 @@ public final class Backoff {
      */
     public Backoff(final long firstNs, final long longestNs, final Jitter jitter) {
         if (firstNs <= 0 || longestNs < firstNs) {
-            throw new IllegalArgumentException("firstNs=" + firstNs + " longestNs=" + longestNs);
+            throw new IllegalArgumentException(
+                    "the first delay must be positive and must not exceed the longest: firstNs=" + firstNs
+                            + " longestNs=" + longestNs);
         }
         this.firstNs = firstNs;
         this.longestNs = longestNs;

@@ -15,16 +15,17 @@ public record CallTimes(long callTimeoutNs, long attemptTimeoutNs, long reconnec
     /** Checks the times. */
     public CallTimes {
         if (callTimeoutNs <= 0 || attemptTimeoutNs <= 0 || reconnectFirstNs <= 0) {
-            throw new IllegalArgumentException("a time is not positive: callTimeoutNs=" + callTimeoutNs
+            throw new IllegalArgumentException("timeouts and delays must be positive: callTimeoutNs=" + callTimeoutNs
                     + " attemptTimeoutNs=" + attemptTimeoutNs + " reconnectFirstNs=" + reconnectFirstNs);
         }
         if (attemptTimeoutNs > callTimeoutNs) {
-            throw new IllegalArgumentException("an attempt is longer than its call: attemptTimeoutNs="
+            throw new IllegalArgumentException("the attempt timeout must not exceed the call timeout: attemptTimeoutNs="
                     + attemptTimeoutNs + " callTimeoutNs=" + callTimeoutNs);
         }
         if (reconnectFirstNs > reconnectLongestNs) {
-            throw new IllegalArgumentException("the first pause is longer than the longest: reconnectFirstNs="
-                    + reconnectFirstNs + " reconnectLongestNs=" + reconnectLongestNs);
+            throw new IllegalArgumentException(
+                    "the first reconnect delay must not exceed the longest: reconnectFirstNs=" + reconnectFirstNs
+                            + " reconnectLongestNs=" + reconnectLongestNs);
         }
     }
 

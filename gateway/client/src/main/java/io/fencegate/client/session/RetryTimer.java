@@ -21,7 +21,9 @@ public final class RetryTimer {
      */
     public RetryTimer(final long firstNs, final long longestNs) {
         if (firstNs <= 0 || longestNs < firstNs) {
-            throw new IllegalArgumentException("firstNs=" + firstNs + " longestNs=" + longestNs);
+            throw new IllegalArgumentException(
+                    "the first timeout must be positive and must not exceed the longest: firstNs=" + firstNs
+                            + " longestNs=" + longestNs);
         }
         this.firstNs = firstNs;
         this.longestNs = longestNs;

@@ -17,8 +17,9 @@ public record AccessRule(String principal, String prefix, int rights) {
     public static final String EVERYBODY = "*";
 
     /** The rule as a message states it. */
-    public static final String RULE = Principal.RULE + ", or * for everybody; its prefix is the beginning of a name or"
-            + " empty, and operate goes with a named principal and the empty prefix only";
+    public static final String RULE =
+            Principal.RULE + ", or * for everybody; the prefix must be empty or the start of a resource name; the "
+                    + "operate right requires a named principal and an empty prefix";
 
     /** Whether the table may hold it: with a right at least, and no right that it can not give. @return false if not */
     public boolean isSound() {

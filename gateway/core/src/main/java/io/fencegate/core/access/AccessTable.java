@@ -132,8 +132,8 @@ public final class AccessTable {
      */
     public void restore(final long snapshotRevision, final AccessChange snapshotLast) {
         if (snapshotRevision < 1 || revision != 0 || !rules.isEmpty()) {
-            throw new IllegalStateException("no count of rules: revision=" + snapshotRevision + " before=" + revision
-                    + " rules=" + rules.size());
+            throw new IllegalStateException("invalid access rule revision in the snapshot: revision=" + snapshotRevision
+                    + " before=" + revision + " rules=" + rules.size());
         }
         revision = snapshotRevision;
         last = snapshotLast;
@@ -147,12 +147,12 @@ public final class AccessTable {
      */
     public void restore(final AccessRule rule) {
         if (revision == 0 || !rule.isSound() || rules.size() >= RULES_MAX) {
-            throw new IllegalStateException("no rule that may be: principal=" + rule.principal() + " prefix="
-                    + rule.prefix() + " rights=" + rule.rights() + " revision=" + revision);
+            throw new IllegalStateException("invalid access rule in the snapshot: principal=" + rule.principal()
+                    + " prefix=" + rule.prefix() + " rights=" + rule.rights() + " revision=" + revision);
         }
         if (!rules.isEmpty() && compare(rules.get(rules.size() - 1), rule.principal(), rule.prefix()) >= 0) {
-            throw new IllegalStateException(
-                    "rule out of order: principal=" + rule.principal() + " prefix=" + rule.prefix());
+            throw new IllegalStateException("access rule out of order in the snapshot: principal=" + rule.principal()
+                    + " prefix=" + rule.prefix());
         }
         put(rule);
     }

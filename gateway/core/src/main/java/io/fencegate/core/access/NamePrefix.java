@@ -23,7 +23,7 @@ public final class NamePrefix {
      */
     public NamePrefix(final String text) {
         if (!text.isEmpty() && !ResourceName.isValid(text)) {
-            throw new IllegalArgumentException("no name begins so: " + ResourceName.RULE);
+            throw new IllegalArgumentException("invalid prefix: " + ResourceName.RULE);
         }
         this.text = text;
         bytes = Utf8.bytes(text);

@@ -16,7 +16,7 @@ public record Principal(String name) {
     public static final int NAME_LENGTH_MAX = 64;
 
     /** The rule as a message states it. */
-    public static final String RULE = "a principal's name is 1 to 64 of A-Z a-z 0-9 . _ @ -";
+    public static final String RULE = "a principal name must be 1 to 64 characters from A-Z a-z 0-9 . _ @ -";
 
     /**
      * Checks the name.

@@ -53,8 +53,8 @@ public final class OffHeapFenceTable implements FenceTable {
     public OffHeapFenceTable(
             final int capacity, final long nameBytesMax, final int payloadLengthMax, final long nameSeed) {
         if (capacity < 1 || capacity > CAPACITY_MAX || nameBytesMax < 1 || payloadLengthMax < 1) {
-            throw new IllegalArgumentException("no such table: capacity=" + capacity + " nameBytesMax=" + nameBytesMax
-                    + " payloadLengthMax=" + payloadLengthMax);
+            throw new IllegalArgumentException("fence table size out of range: capacity=" + capacity + " nameBytesMax="
+                    + nameBytesMax + " payloadLengthMax=" + payloadLengthMax);
         }
         this.capacity = capacity;
         this.payloadLengthMax = payloadLengthMax;
@@ -94,7 +94,8 @@ public final class OffHeapFenceTable implements FenceTable {
         int handle = find(request);
         final long fence = handle == NO_HANDLE ? 0 : token(handle);
         if (request.token() <= fence) {
-            throw new IllegalStateException("a fence only rises: token=" + request.token() + " fence=" + fence);
+            throw new IllegalStateException(
+                    "a new fence must be higher than the current one: token=" + request.token() + " fence=" + fence);
         }
         if (handle == NO_HANDLE) {
             handle = add(request);
@@ -127,7 +128,8 @@ public final class OffHeapFenceTable implements FenceTable {
             final int runningCrc,
             final RecordRef lastRecord) {
         if (find(fence) != NO_HANDLE) {
-            throw new IllegalStateException("resource is known already: token=" + fence.token());
+            throw new IllegalStateException(
+                    "cannot restore a resource that is already in the fence table: token=" + fence.token());
         }
         final int handle = raise(fence);
         rememberLast(slot(handle), lastToken, lastSequence, lastPayloadCrc, lastRecord);
@@ -148,8 +150,8 @@ public final class OffHeapFenceTable implements FenceTable {
     @Override
     public void raiseFloor(final long token) {
         if (token < floor || isOpened) {
-            throw new IllegalStateException(
-                    "the floor cannot be raised: token=" + token + " floor=" + floor + " isOpened=" + isOpened);
+            throw new IllegalStateException("the token floor cannot be lowered, or changed after an open: token="
+                    + token + " floor=" + floor + " isOpened=" + isOpened);
         }
         floor = token;
     }
@@ -169,8 +171,8 @@ public final class OffHeapFenceTable implements FenceTable {
         final long slot = slot(handle);
         final long fence = UnsafeApi.getLong(slot + TOKEN_OFFSET);
         if (token > fence || session == NO_SESSION) {
-            throw new IllegalStateException("no open led here: handle=" + handle + " token=" + token + " fence=" + fence
-                    + " session=" + session);
+            throw new IllegalStateException("cannot complete an open without a session or above the fence: handle="
+                    + handle + " token=" + token + " fence=" + fence + " session=" + session);
         }
         if (token < fence || token < floor) {
             return Verdict.STALE_TOKEN;
@@ -220,8 +222,9 @@ public final class OffHeapFenceTable implements FenceTable {
         final long fence = UnsafeApi.getLong(slot + TOKEN_OFFSET);
         final long sequenceLast = sequenceLastAt(slot);
         if (token != fence || sequence - sequenceLast != 1) {
-            throw new IllegalStateException("this record cannot be next: handle=" + handle + " token=" + token
-                    + " fence=" + fence + " sequence=" + sequence + " sequenceLast=" + sequenceLast);
+            throw new IllegalStateException(
+                    "the record does not have the fence's token and the next sequence: handle=" + handle + " token="
+                            + token + " fence=" + fence + " sequence=" + sequence + " sequenceLast=" + sequenceLast);
         }
         final int runningCrc = UnsafeApi.getInt(slot + RUNNING_CRC_OFFSET);
         rememberLast(slot, token, sequence, payloadCrc, record);
@@ -347,7 +350,7 @@ public final class OffHeapFenceTable implements FenceTable {
 
     private int add(final OpenRequest request) {
         if (isClosed || isFullFor(request)) {
-            throw new IllegalStateException("no room for another resource: size=" + size + " capacity=" + capacity
+            throw new IllegalStateException("the fence table is full or closed: size=" + size + " capacity=" + capacity
                     + " nameLength=" + request.nameLength() + " isClosed=" + isClosed);
         }
         final int handle = size;
@@ -389,7 +392,7 @@ public final class OffHeapFenceTable implements FenceTable {
 
     private void checkHandle(final int handle) {
         if (handle < 0 || handle >= size) {
-            throw new IllegalStateException("handle was never given: handle=" + handle + " size=" + size);
+            throw new IllegalStateException("unknown resource handle: handle=" + handle + " size=" + size);
         }
     }
 }

@@ -20,13 +20,14 @@ public record Grant(String resource, long token, long clientId, long ttlMs, long
      */
     public Grant {
         if (!ResourceName.isValid(resource)) {
-            throw new IllegalArgumentException("no such resource name: " + ResourceName.RULE);
+            throw new IllegalArgumentException("invalid resource name: " + ResourceName.RULE);
         }
         if (!Token.isValid(token)) {
-            throw new IllegalArgumentException("no such token: token=" + token);
+            throw new IllegalArgumentException(
+                    "invalid token: token=" + token + "; a token is positive and has a serial of at least 1");
         }
         if (ttlMs <= 0) {
-            throw new IllegalArgumentException("no such time to live: ttlMs=" + ttlMs);
+            throw new IllegalArgumentException("the TTL must be positive: ttlMs=" + ttlMs);
         }
     }
 

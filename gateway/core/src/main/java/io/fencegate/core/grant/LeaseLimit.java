@@ -105,7 +105,7 @@ public enum LeaseLimit {
         final long ofWhole = values.applyAsLong(whole);
         return ofPart <= ofWhole
                 ? null
-                : "a part may not have more than the whole: " + part.label + "=" + ofPart + " " + whole.label + "="
-                        + ofWhole;
+                : "a limit must not exceed the corresponding total: " + part.label + "=" + ofPart + " " + whole.label
+                        + "=" + ofWhole;
     }
 }

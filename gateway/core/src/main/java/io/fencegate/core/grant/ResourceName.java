@@ -14,7 +14,7 @@ public final class ResourceName {
     public static final int LENGTH_MAX = 128;
 
     /** The rule as a message states it. */
-    public static final String RULE = "a resource name is UTF-8 of 1 to 128 bytes without control characters";
+    public static final String RULE = "a resource name must be 1 to 128 bytes of UTF-8 without control characters";
 
     private static final int INVALID = -1;
     private static final int CODE_POINT_MAX = 0x10FFFF;

@@ -111,7 +111,7 @@ public final class SealKey {
         final String digits = hex.strip();
         if (digits.length() != DIGITS || !digits.chars().allMatch(HexFormat::isHexDigit)) {
             throw new IllegalArgumentException(
-                    "a seal key is " + DIGITS + " hexadecimal digits: length=" + digits.length());
+                    "a seal key must be " + DIGITS + " hexadecimal digits: length=" + digits.length());
         }
         final byte[] bytes = HexFormat.of().parseHex(digits);
         int bits = 0;
@@ -119,7 +119,7 @@ public final class SealKey {
             bits |= b;
         }
         if (bits == 0) {
-            throw new IllegalArgumentException("a seal key that is all zero protects nothing");
+            throw new IllegalArgumentException("a seal key must not be all zeros; generate one with fencegate keygen");
         }
         return new SealKey(bytes);
     }

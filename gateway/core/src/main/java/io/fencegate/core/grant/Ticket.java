@@ -62,35 +62,37 @@ public final class Ticket {
         checkShape(text);
         final String[] fields = text.split("\\.", -1);
         if (fields.length != FIELDS) {
-            throw new TicketException("the ticket is cut or altered: fields=" + fields.length + " expected=" + FIELDS);
+            throw new TicketException(
+                    "the ticket is truncated or altered: fields=" + fields.length + " expected=" + FIELDS);
         }
         final int bodyLength = text.length() - fields[FIELDS - 1].length() - 1;
         if (!HEX.toHexDigits(check(text, bodyLength)).equals(fields[FIELDS - 1])) {
-            throw new TicketException("the ticket is cut or altered: its check value is not that of its text");
+            throw new TicketException("the ticket is truncated or altered: its checksum does not match");
         }
         final Grant grant = grantOf(fields);
         if (!format(grant).equals(text)) {
-            throw new TicketException("the ticket is altered: a ticket of this grant is written otherwise");
+            throw new TicketException("the ticket is altered: it is not in canonical form");
         }
         return grant;
     }
 
     private static void checkShape(final String text) {
         if (!text.startsWith(KIND)) {
-            throw new TicketException("this is no ticket: it does not begin with " + PREFIX + ".");
+            throw new TicketException("not a ticket: it does not begin with " + PREFIX + ".");
         }
         if (text.length() > LENGTH_MAX) {
-            throw new TicketException("this is no ticket: length=" + text.length() + " lengthMax=" + LENGTH_MAX);
+            throw new TicketException(
+                    "not a ticket: it is too long: length=" + text.length() + " lengthMax=" + LENGTH_MAX);
         }
         if (!text.chars().allMatch(c -> c > ' ' && c <= '~')) {
-            throw new TicketException("this is no ticket: it has a character that is no printable ASCII");
+            throw new TicketException("not a ticket: it contains a space or a character that is not printable ASCII");
         }
         final int versionEnd = text.indexOf('.');
         if (versionEnd > KIND.length()
                 && !text.startsWith(PREFIX + ".")
                 && text.substring(KIND.length(), versionEnd).chars().allMatch(c -> c >= '0' && c <= '9')) {
-            throw new TicketException("the ticket is of version " + text.substring(0, versionEnd)
-                    + ", and this program knows " + PREFIX + ": use a newer one");
+            throw new TicketException("the ticket has version " + text.substring(0, versionEnd)
+                    + ", but this release supports only " + PREFIX + ": use a newer release");
         }
         if (!text.startsWith(PREFIX + ".")) {
             throw new TicketException("the ticket is altered: its version is not " + PREFIX);

@@ -38,7 +38,7 @@ public final class Token {
      */
     public static long of(final long term, final long serial) {
         if (term < 0 || term > TERM_MAX || serial < 1 || serial > SERIAL_MAX) {
-            throw new IllegalArgumentException("no such token: term=" + term + " serial=" + serial);
+            throw new IllegalArgumentException("token term or serial out of range: term=" + term + " serial=" + serial);
         }
         return term << SERIAL_BITS | serial;
     }

@@ -53,8 +53,8 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
      */
     public LeaseStateVisitor restorer() {
         if (table.clients() > 0 || table.watches() > 0) {
-            throw new IllegalStateException("only an empty table takes over a state: clients=" + table.clients()
-                    + " watches=" + table.watches());
+            throw new IllegalStateException("a snapshot can only be restored into an empty lease table: clients="
+                    + table.clients() + " watches=" + table.watches());
         }
         return new Restorer(this);
     }
@@ -126,7 +126,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
         @Override
         public void onLimits(
                 final LeaseLimits told, final long revision, final long lastClientId, final long lastRequestId) {
-            check(cache.size() == 0, "limits told behind clients", revision);
+            check(cache.size() == 0, "limits appear after clients", revision);
             limits.restore(told, revision, lastClientId, lastRequestId);
         }
 
@@ -147,14 +147,14 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
                 final long forgottenHighest,
                 final boolean busy,
                 final long idleSinceMs) {
-            check(cache.find(clientId) == null, "client told twice", clientId);
+            check(cache.find(clientId) == null, "duplicate client", clientId);
             client = cache.add(clientId, principal, forgottenHighest, busy, idleSinceMs);
         }
 
         @Override
         public void onEnded(final long token, final LeaseEnd end) {
-            check(client != null, "ended lease of no client", token);
-            check(end != null && end != LeaseEnd.UNKNOWN, "ended lease without an end", token);
+            check(client != null, "ended lease without a client", token);
+            check(end != null && end != LeaseEnd.UNKNOWN, "ended lease without an end reason", token);
             client.ended().add(token, end);
         }
 
@@ -168,9 +168,15 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
                 final long ttlMs,
                 final long deadlineMs,
                 final LeaseEnd end) {
-            check(client != null && client.id() == command.clientId(), "answer of another client", command.clientId());
-            check(kind != null && verdict != null && end != null, "answer of no kind or verdict", command.requestId());
-            check(verdict != LeaseVerdict.QUEUED, "wait told as an answer", command.requestId());
+            check(
+                    client != null && client.id() == command.clientId(),
+                    "response belongs to another client",
+                    command.clientId());
+            check(
+                    kind != null && verdict != null && end != null,
+                    "response without a kind, verdict or end reason",
+                    command.requestId());
+            check(verdict != LeaseVerdict.QUEUED, "waiter stored as a response", command.requestId());
             final Name name = nameOf(client, command.nameBuffer(), command.nameOffset(), command.nameLength());
             final Request request = remember(client, kind, command, name);
             request.answer(verdict).of(holder, token).until(ttlMs, deadlineMs).lostBy(end);
@@ -188,7 +194,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
                 final int length) {
             final Client owner = busy(holder);
             lease = leases.newLease(nameOf(owner, name, offset, length));
-            check(leases.find(lease.name()) == null, "lease told twice", token);
+            check(leases.find(lease.name()) == null, "duplicate lease", token);
             lease.begin(owner, token, ttlMs, deadlineMs);
             leases.add(lease);
         }
@@ -197,7 +203,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
         public void onWait(final LeaseCommand acquire, final long deadlineMs, final long order) {
             check(
                     lease != null && NameOrder.isSame(lease.name(), acquire),
-                    "wait without its lease",
+                    "waiter without its lease",
                     acquire.requestId());
             final Client waiter = busy(acquire.clientId());
             leases.add(remember(waiter, CommandKind.ACQUIRE, acquire, lease.name()), lease, deadlineMs, order);
@@ -210,7 +216,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
 
         private Request remember(
                 final Client owner, final CommandKind kind, final LeaseCommand command, final Name name) {
-            check(owner.find(command.requestId()) == null, "request told twice", command.requestId());
+            check(owner.find(command.requestId()) == null, "duplicate request", command.requestId());
             return cache.remember(owner, kind, command, name);
         }
 
@@ -224,13 +230,13 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
 
         private Client busy(final long clientId) {
             final Client found = cache.find(clientId);
-            check(found != null && found.isListedAsBusy(), "holder or waiter is not a busy client", clientId);
+            check(found != null && found.isListedAsBusy(), "holder or waiter is not an active client", clientId);
             return found;
         }
 
         private static void check(final boolean holds, final String flaw, final long value) {
             if (!holds) {
-                throw new IllegalStateException("the told state contradicts itself: " + flaw + ": " + value);
+                throw new IllegalStateException("the snapshot is inconsistent: " + flaw + ": " + value);
             }
         }
     }

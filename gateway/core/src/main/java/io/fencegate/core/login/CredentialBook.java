@@ -74,7 +74,7 @@ public final class CredentialBook implements Credentials {
             }
         }
         if (entries.isEmpty()) {
-            throw new IllegalArgumentException("no principal is named");
+            throw new IllegalArgumentException("at least one principal is required");
         }
         return new CredentialBook(entries);
     }
@@ -86,11 +86,12 @@ public final class CredentialBook implements Credentials {
             throw new IllegalArgumentException("line=" + number + " is not name:verifier; " + Principal.RULE);
         }
         if (entries.size() >= PRINCIPALS_MAX) {
-            throw new IllegalArgumentException("line=" + number + " is one too many: max=" + PRINCIPALS_MAX);
+            throw new IllegalArgumentException(
+                    "line=" + number + " exceeds the limit on principals: max=" + PRINCIPALS_MAX);
         }
         try {
             if (entries.put(name, Entry.parse(line.substring(colon + 1))) != null) {
-                throw new IllegalArgumentException("the name comes twice");
+                throw new IllegalArgumentException("duplicate principal name");
             }
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException("line=" + number + " name=" + name + ": " + e.getMessage(), e);
@@ -156,7 +157,7 @@ public final class CredentialBook implements Credentials {
      */
     public CredentialBook limited(final Principal principal, final NamePrefix prefix) {
         if (!prefix.text().equals(prefix.text().stripTrailing())) {
-            throw new IllegalArgumentException("a prefix does not end with a space: prefix=" + prefix.text());
+            throw new IllegalArgumentException("a prefix must not end with a space: prefix=" + prefix.text());
         }
         return with(principal, new Entry(verifier(principal), prefix));
     }

@@ -28,7 +28,7 @@ public record LoginHello(Principal principal, byte[] nonce) {
     /** Keeps the nonce. */
     public LoginHello {
         if (nonce.length != NONCE_LENGTH) {
-            throw new IllegalArgumentException("no nonce: length=" + nonce.length);
+            throw new IllegalArgumentException("invalid nonce length: length=" + nonce.length);
         }
         nonce = nonce.clone();
     }

@@ -31,7 +31,7 @@ public final class LoginVerifier {
                 || storedKey.length != Scram.KEY_LENGTH
                 || iterations < ITERATIONS_MIN
                 || iterations > ITERATIONS_MAX) {
-            throw new IllegalArgumentException("no verifier: saltLength=" + salt.length + " keyLength="
+            throw new IllegalArgumentException("invalid verifier: saltLength=" + salt.length + " keyLength="
                     + storedKey.length + " iterations=" + iterations);
         }
         this.salt = salt.clone();
@@ -76,12 +76,14 @@ public final class LoginVerifier {
     public static LoginVerifier parse(final String text) {
         final String[] parts = text.split("\\" + SEPARATOR, -1);
         if (parts.length != PARTS || !parts[0].equals(SCHEME)) {
-            throw new IllegalArgumentException("no verifier: it is not of the form " + SCHEME + "$iterations$salt$key");
+            throw new IllegalArgumentException(
+                    "invalid verifier: expected the form " + SCHEME + "$iterations$salt$key");
         }
         try {
             return new LoginVerifier(HEX.parseHex(parts[2]), Integer.parseInt(parts[1]), HEX.parseHex(parts[3]));
         } catch (final NumberFormatException e) {
-            throw new IllegalArgumentException("no verifier: iterations is no number", e);
+            throw new IllegalArgumentException(
+                    "invalid verifier: the iteration count must be decimal, and the salt and key " + "hexadecimal", e);
         }
     }
 

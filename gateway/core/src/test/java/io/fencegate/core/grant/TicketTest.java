@@ -105,26 +105,26 @@ final class TicketTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "fg1.orders.0.00000000000000ff.30000.0000000000000000 | no such token: token=0",
-                "fg1.orders.-5.00000000000000ff.30000.0000000000000000 | no such token: token=-5",
-                "fg1.orders.1099511627776.00000000000000ff.30000.0000000000000000 | no such token: token=1099511627776",
+                "fg1.orders.0.00000000000000ff.30000.0000000000000000 | invalid token: token=0",
+                "fg1.orders.-5.00000000000000ff.30000.0000000000000000 | invalid token: token=-5",
+                "fg1.orders.1099511627776.00000000000000ff.30000.0000000000000000 | invalid token: token=1099511627776",
                 "fg1.orders.9223372036854775808.00000000000000ff.30000.0000000000000000 | one of its fields cannot be read",
                 "fg1.orders.x.00000000000000ff.30000.0000000000000000 | one of its fields cannot be read",
                 "fg1.orders.1..30000.0000000000000000 | one of its fields cannot be read",
                 "fg1.orders.1.00000000000000fg.30000.0000000000000000 | one of its fields cannot be read",
                 "fg1.orders.1.00000000000000000ff.30000.0000000000000000 | one of its fields cannot be read",
-                "fg1.orders.1.00000000000000ff.0.0000000000000000 | no such time to live: ttlMs=0",
-                "fg1..1.00000000000000ff.30000.0000000000000000 | a resource name is UTF-8",
-                "fg1.%FF.1.00000000000000ff.30000.0000000000000000 | a resource name is UTF-8",
-                "fg1.%0A.1.00000000000000ff.30000.0000000000000000 | a resource name is UTF-8",
+                "fg1.orders.1.00000000000000ff.0.0000000000000000 | the TTL must be positive: ttlMs=0",
+                "fg1..1.00000000000000ff.30000.0000000000000000 | a resource name must be 1 to 128 bytes of UTF-8",
+                "fg1.%FF.1.00000000000000ff.30000.0000000000000000 | a resource name must be 1 to 128 bytes of UTF-8",
+                "fg1.%0A.1.00000000000000ff.30000.0000000000000000 | a resource name must be 1 to 128 bytes of UTF-8",
                 "fg1.orders%4.1.00000000000000ff.30000.0000000000000000 | one of its fields cannot be read",
                 "fg1.orders%.1.00000000000000ff.30000.0000000000000000 | one of its fields cannot be read",
                 "fg1.orders%zz.1.00000000000000ff.30000.0000000000000000 | one of its fields cannot be read",
-                "fg1.%6frders.1.00000000000000ff.30000.0000000000000000 | written otherwise",
-                "fg1.orders.+1.00000000000000ff.30000.0000000000000000 | written otherwise",
-                "fg1.orders.01.00000000000000ff.30000.0000000000000000 | written otherwise",
+                "fg1.%6frders.1.00000000000000ff.30000.0000000000000000 | not in canonical form",
+                "fg1.orders.+1.00000000000000ff.30000.0000000000000000 | not in canonical form",
+                "fg1.orders.01.00000000000000ff.30000.0000000000000000 | not in canonical form",
                 "fg1.orders.1.ff.30000.0000000000000000 | one of its fields cannot be read",
-                "fg1.orders.1.00000000000000FF.30000.0000000000000000 | written otherwise",
+                "fg1.orders.1.00000000000000FF.30000.0000000000000000 | not in canonical form",
             })
     void aForgersTicketWithARightCheckValueIsReadStrictly(final String body, final String sentence) {
         assertRefused(checked(body), sentence);
@@ -136,12 +136,12 @@ final class TicketTest {
         assertRefused("  \n", "no ticket was given");
         assertRefused("orders", "does not begin with fg1.");
         assertRefused("FG1" + TICKET.substring(3), "does not begin with fg1.");
-        assertRefused("fg2" + TICKET.substring(3), "is of version fg2, and this program knows fg1");
+        assertRefused("fg2" + TICKET.substring(3), "has version fg2, but this release supports only fg1");
         assertRefused("fg", "its version is not fg1");
         assertRefused("fg1." + "a".repeat(10_000), "length=10004 lengthMax=512");
-        assertRefused(TICKET.replace('/', ' '), "no printable ASCII");
-        assertRefused(TICKET.replace('/', 'é'), "no printable ASCII");
-        assertRefused(TICKET.replace('7', '8'), "check value");
+        assertRefused(TICKET.replace('/', ' '), "not printable ASCII");
+        assertRefused(TICKET.replace('/', 'é'), "not printable ASCII");
+        assertRefused(TICKET.replace('7', '8'), "checksum does not match");
         assertRefused(TICKET.substring(0, 40), "fields=4 expected=7");
         assertRefused(TICKET + ".", "fields=8 expected=7");
     }

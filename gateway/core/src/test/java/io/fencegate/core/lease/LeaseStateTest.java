@@ -57,42 +57,52 @@ final class LeaseStateTest {
 
     @Test
     void aStateThatContradictsItselfIsNotTakenOver() {
-        assertCorrupt("client told twice: 7", told -> told.onClient(7, Principal.ANONYMOUS, 0, true, 0));
-        assertCorrupt("limits told behind clients: 1", told -> told.onLimits(LeaseLimits.DEFAULT, 1, 7, 1));
+        assertCorrupt("duplicate client: 7", told -> told.onClient(7, Principal.ANONYMOUS, 0, true, 0));
+        assertCorrupt("limits appear after clients: 1", told -> told.onLimits(LeaseLimits.DEFAULT, 1, 7, 1));
         assertCorrupt(
-                "no count of limits: revision=0", told -> newState().restorer().onLimits(LeaseLimits.DEFAULT, 0, 7, 1));
-        assertCorrupt("no count of rules: revision=0", told -> told.onAccess(0, AccessChange.NONE));
-        assertCorrupt("no count of rules: revision=5 before=4", told -> told.onAccess(5, AccessChange.NONE));
-        assertCorrupt("rule out of order", told -> told.onRule(new AccessRule("alice", "o", 1)));
-        assertCorrupt("no rule that may be", told -> told.onRule(new AccessRule("bob", "", 16)));
-        assertCorrupt("no rule that may be", told -> newState().restorer().onRule(new AccessRule("bob", "", 1)));
-        assertCorrupt("lease told twice", told -> told.onLease(7, 99, 1, 1, ORDERS, 0, 6));
-        assertCorrupt("not a busy client: 9", told -> told.onLease(9, 99, 1, 1, ORDERS, 0, 1));
-        assertCorrupt("not a busy client: 8", told -> told.onLease(8, 99, 1, 1, ORDERS, 0, 1));
+                "invalid limits revision in the snapshot: revision=0",
+                told -> newState().restorer().onLimits(LeaseLimits.DEFAULT, 0, 7, 1));
         assertCorrupt(
-                "wait without its lease", told -> told.onWait(command(7, 9).name(ORDERS, 1, 3), 1, 1));
-        assertCorrupt("not a busy client: 8", told -> told.onWait(command(8, 9), 1, 1));
-        assertCorrupt("request told twice: 1", told -> answer(told, command(8, 1), LeaseVerdict.DENIED));
-        assertCorrupt("answer of another client: 7", told -> answer(told, command(7, 9), LeaseVerdict.DENIED));
-        assertCorrupt("wait told as an answer", told -> answer(told, command(8, 9), LeaseVerdict.QUEUED));
-        assertCorrupt("no kind or verdict", told -> answer(told, command(8, 9), LeaseVerdict.ofCode(63)));
+                "invalid access rule revision in the snapshot: revision=0",
+                told -> told.onAccess(0, AccessChange.NONE));
         assertCorrupt(
-                "no kind or verdict",
+                "invalid access rule revision in the snapshot: revision=5 before=4",
+                told -> told.onAccess(5, AccessChange.NONE));
+        assertCorrupt("rule out of order in the snapshot", told -> told.onRule(new AccessRule("alice", "o", 1)));
+        assertCorrupt("invalid access rule in the snapshot", told -> told.onRule(new AccessRule("bob", "", 16)));
+        assertCorrupt(
+                "invalid access rule in the snapshot",
+                told -> newState().restorer().onRule(new AccessRule("bob", "", 1)));
+        assertCorrupt("duplicate lease", told -> told.onLease(7, 99, 1, 1, ORDERS, 0, 6));
+        assertCorrupt("not an active client: 9", told -> told.onLease(9, 99, 1, 1, ORDERS, 0, 1));
+        assertCorrupt("not an active client: 8", told -> told.onLease(8, 99, 1, 1, ORDERS, 0, 1));
+        assertCorrupt(
+                "waiter without its lease", told -> told.onWait(command(7, 9).name(ORDERS, 1, 3), 1, 1));
+        assertCorrupt("not an active client: 8", told -> told.onWait(command(8, 9), 1, 1));
+        assertCorrupt("duplicate request: 1", told -> answer(told, command(8, 1), LeaseVerdict.DENIED));
+        assertCorrupt(
+                "response belongs to another client: 7", told -> answer(told, command(7, 9), LeaseVerdict.DENIED));
+        assertCorrupt("waiter stored as a response", told -> answer(told, command(8, 9), LeaseVerdict.QUEUED));
+        assertCorrupt(
+                "without a kind, verdict or end reason", told -> answer(told, command(8, 9), LeaseVerdict.ofCode(63)));
+        assertCorrupt(
+                "without a kind, verdict or end reason",
                 told -> told.onAnswer(
                         CommandKind.ofCode(99), command(8, 9), LeaseVerdict.DENIED, 1, 1, 1, 1, LeaseEnd.UNKNOWN));
         assertCorrupt(
-                "no kind or verdict",
+                "without a kind, verdict or end reason",
                 told -> told.onAnswer(CommandKind.RENEW, command(8, 9), LeaseVerdict.DENIED, 1, 1, 1, 1, null));
-        assertCorrupt("ended lease without an end", told -> told.onEnded(3, LeaseEnd.UNKNOWN));
-        assertCorrupt("ended lease without an end", told -> told.onEnded(3, LeaseEnd.ofCode(4)));
-        assertCorrupt("watch told twice: 5", told -> told.onWatch(3, command(7, 5), 1));
+        assertCorrupt("ended lease without an end reason", told -> told.onEnded(3, LeaseEnd.UNKNOWN));
+        assertCorrupt("ended lease without an end reason", told -> told.onEnded(3, LeaseEnd.ofCode(4)));
+        assertCorrupt("duplicate watch: 5", told -> told.onWatch(3, command(7, 5), 1));
         assertCorrupt("watch out of order: number=2", told -> told.onWatch(2, command(7, 6), 1));
         assertCorrupt("watch out of order: number=4", told -> told.onWatch(4, command(7, 6), 1));
-        assertCorrupt("no counts of a watch table", told -> told.onEvents(9, 9));
+        assertCorrupt("invalid watch table state", told -> told.onEvents(9, 9));
         assertCorrupt(
-                "no counts of a watch table: revision=-1",
+                "invalid watch table state: revision=-1",
                 told -> newState().restorer().onEvents(-1, 0));
-        assertCorrupt("ended lease of no client", told -> newState().restorer().onEnded(3, LeaseEnd.EXPIRED));
+        assertCorrupt(
+                "ended lease without a client", told -> newState().restorer().onEnded(3, LeaseEnd.EXPIRED));
     }
 
     @Test

@@ -64,7 +64,7 @@ class CredentialBookTest {
                 CredentialBook.NONE.with(ALICE, VERIFIER).with(BOB, VERIFIER).format(),
                 read.limited(BOB, NamePrefix.NONE).format());
         assertThrows(IllegalArgumentException.class, () -> book.limited(BOB, new NamePrefix("orders ")));
-        assertRefused("line=1 name=bob: no name begins so", "bob:" + VERIFIER.format() + ":or\tders");
+        assertRefused("line=1 name=bob: invalid prefix", "bob:" + VERIFIER.format() + ":or\tders");
     }
 
     @Test
@@ -83,13 +83,13 @@ class CredentialBookTest {
     @Test
     void whatIsNoBookIsRefusedWithItsLine() {
         final String good = "bob:" + VERIFIER.format() + "\n";
-        assertRefused("no principal is named", "");
-        assertRefused("no principal is named", "# nobody\n");
+        assertRefused("at least one principal is required", "");
+        assertRefused("at least one principal is required", "# nobody\n");
         assertRefused("line=1 is not name:verifier", "bob\n");
         assertRefused("line=1 is not name:verifier", ":" + VERIFIER.format());
         assertRefused("line=2 is not name:verifier", good + "a b:" + VERIFIER.format());
-        assertRefused("line=2 name=bob: the name comes twice", good + good);
-        assertRefused("line=3 name=alice: no verifier", good + "\nalice:pencil\n");
+        assertRefused("line=2 name=bob: duplicate principal name", good + good);
+        assertRefused("line=3 name=alice: invalid verifier", good + "\nalice:pencil\n");
         assertRefused("line=1 is not name:verifier", "\0\1\2\3");
     }
 

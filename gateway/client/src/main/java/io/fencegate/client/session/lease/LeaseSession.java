@@ -73,8 +73,8 @@ public final class LeaseSession {
      */
     public void begin(final LeaseCommand command, final long firstNs, final long deadlineNs) {
         if (isFull()) {
-            throw new IllegalStateException("commandsUnderWay=" + commands.size() + " limit=" + COMMANDS_MAX
-                    + " resource=" + command.resource() + ". Poll the client until some of them are done.");
+            throw new IllegalStateException("Too many commands are in progress: commands=" + commands.size() + " limit="
+                    + COMMANDS_MAX + " resource=" + command.resource() + ". Poll the client until some complete.");
         }
         final long attemptNs = Math.min(times.attemptTimeoutNs(), REPEAT_QUEUED_NS);
         command.pace()

@@ -258,7 +258,7 @@ public final class WriteWindow {
     /** The oldest write was told: forgets it. */
     public void remove() {
         if (!hasAnswer()) {
-            throw new IllegalStateException("the oldest write has no answer: size=" + size());
+            throw new IllegalStateException("the oldest write has no response yet: size=" + size());
         }
         head++;
     }

@@ -53,9 +53,8 @@ public final class WriterSessions {
         final Grant grant = writer.grant();
         for (final WriterSession other : writers) {
             if (other != writer && other.life().isActive() && isSameTicket(other.grant(), grant)) {
-                throw new IllegalStateException("This client writes with this ticket already, and two writers would"
-                        + " count its sequence twice. Close the first one: resource=" + grant.resource() + " token="
-                        + grant.token());
+                throw new IllegalStateException("This client already has a writer for this grant: resource="
+                        + grant.resource() + " token=" + grant.token() + ". Close it before opening another.");
             }
         }
     }

@@ -83,7 +83,8 @@ public final class LiveLimits {
     public void restore(
             final LeaseLimits limits, final long snapshotRevision, final long clientId, final long requestId) {
         if (snapshotRevision < 1 || revision != 0) {
-            throw new IllegalStateException("no count of limits: revision=" + snapshotRevision + " before=" + revision);
+            throw new IllegalStateException(
+                    "invalid limits revision in the snapshot: revision=" + snapshotRevision + " before=" + revision);
         }
         now = limits;
         revision = snapshotRevision;

@@ -63,7 +63,7 @@ public final class LogClock {
     public void restore(final long leadershipTermId, final long timestampMs, final long logTimeMs) {
         if (leadershipTermId < NO_TERM || logTimeMs < 0) {
             throw new IllegalStateException(
-                    "no state of a log clock: leadershipTermId=" + leadershipTermId + " logTimeMs=" + logTimeMs);
+                    "invalid log clock state: leadershipTermId=" + leadershipTermId + " logTimeMs=" + logTimeMs);
         }
         this.leadershipTermId = leadershipTermId;
         this.timestampMs = timestampMs;

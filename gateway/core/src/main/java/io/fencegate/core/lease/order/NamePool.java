@@ -62,6 +62,6 @@ public final class NamePool {
                 return i;
             }
         }
-        throw new IllegalArgumentException("no name is that long: length=" + length);
+        throw new IllegalArgumentException("the resource name is too long: length=" + length);
     }
 }

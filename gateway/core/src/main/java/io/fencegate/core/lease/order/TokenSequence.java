@@ -42,7 +42,7 @@ public final class TokenSequence {
      */
     public TokenSequence(final long termOffset) {
         if (!isTermOffset(termOffset)) {
-            throw new IllegalArgumentException("no such term offset: termOffset=" + termOffset);
+            throw new IllegalArgumentException("invalid term offset: termOffset=" + termOffset);
         }
         this.termOffset = termOffset;
     }
@@ -55,8 +55,8 @@ public final class TokenSequence {
      */
     public void onTerm(final long leadershipTermId) {
         if (leadershipTermId < 0 || leadershipTermId < this.leadershipTermId) {
-            throw new IllegalStateException("leadership terms only rise: leadershipTermId=" + leadershipTermId
-                    + " current=" + this.leadershipTermId);
+            throw new IllegalStateException("the leadership term must not be negative or decrease: leadershipTermId="
+                    + leadershipTermId + " current=" + this.leadershipTermId);
         }
         if (leadershipTermId > this.leadershipTermId) {
             this.leadershipTermId = leadershipTermId;
@@ -143,7 +143,7 @@ public final class TokenSequence {
                 || serial < 0
                 || serial > Token.SERIAL_MAX
                 || (leadershipTermId == NO_TERM && serial != 0)) {
-            throw new IllegalStateException("no state of a token sequence: termOffset=" + termOffset
+            throw new IllegalStateException("invalid token sequence state: termOffset=" + termOffset
                     + " leadershipTermId=" + leadershipTermId + " serial=" + serial);
         }
         this.termOffset = termOffset;

@@ -184,7 +184,7 @@ public final class WatchTable {
      */
     public void restore(final long snapshotRevision, final long snapshotNumberLast) {
         if (snapshotRevision < 0 || snapshotNumberLast < 0 || watches.size() > 0) {
-            throw new IllegalStateException("no counts of a watch table: revision=" + snapshotRevision + " numberLast="
+            throw new IllegalStateException("invalid watch table state: revision=" + snapshotRevision + " numberLast="
                     + snapshotNumberLast + " watches=" + watches.size());
         }
         revision = snapshotRevision;
@@ -201,7 +201,7 @@ public final class WatchTable {
      */
     public void restore(final long number, final LeaseCommand command, final long sessionId) {
         if (find(command.clientId(), command.requestId()) != null) {
-            throw new IllegalStateException("watch told twice: " + command.requestId());
+            throw new IllegalStateException("duplicate watch: " + command.requestId());
         }
         final long[] before = new long[1];
         forEach(watch -> before[0] = watch.number());
