@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The clock: {@code ./fencegate bench}. The launcher starts it with {@code bench} as the first word. */
-@Command(name = "fencegate", description = "Measures Fencegate.")
+@Command(name = "fencegate", description = "Fencegate benchmarks.")
 public final class Bench extends Program {
     private Bench() {}
 

@@ -25,13 +25,16 @@ import picocli.CommandLine.Parameters;
 /** {@code bench}: runs the rigs that were chosen, one after the other, and prints the table. */
 @Command(
         name = "bench",
-        description = "Measure Fencegate beside what its parts cost: ratios of blocks that alternate in one run.",
+        description = {
+            "Run benchmarks against their baselines.",
+            "Fencegate and a baseline built from its raw components run in alternating blocks, and the"
+                    + " ratio is reported."
+        },
         footer = {
             "",
-            "Without a RIG: all of them. --list names them. Ctrl-C ends the run after the block under way, and the table"
-                    + " shows what was measured until then.",
-            "Exit codes: 0 measured, whether the goals were met or not; 2 wrong usage; 4 a measure failed or an answer was"
-                    + " wrong; 130 stopped by Ctrl-C."
+            "Without RIG, all benchmarks run. Ctrl-C stops after the current block and prints the" + " results so far.",
+            "Exit codes: 0 measured, whether the goals were met or not; 2 invalid usage;"
+                    + " 4 a measurement failed or a response was wrong; 130 stopped by Ctrl-C."
         })
 final class BenchCommand implements Callable<Integer> {
     private static final DateTimeFormatter FOLDER_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm");
@@ -43,21 +46,21 @@ final class BenchCommand implements Callable<Integer> {
     @Mixin
     private RunOptions options;
 
-    @Parameters(arity = "0..*", paramLabel = "RIG", description = "What to measure, see --list.")
+    @Parameters(arity = "0..*", paramLabel = "RIG", description = "Benchmarks to run; see --list.")
     private List<String> names = List.of();
 
-    @Option(names = "--list", description = "Name the rigs, and what each measures.")
+    @Option(names = "--list", description = "List the benchmarks and what each measures.")
     private boolean isList;
 
     @Option(
             names = "--smoke",
-            description = "A moment for each rig: shows that it works on this machine; its figures mean nothing.")
+            description = "Run each benchmark briefly to check that it works. The figures are not meaningful.")
     private boolean isSmoke;
 
     @Option(
             names = "--full",
-            description = "As much as is needed for figures that are published, kept in a dated folder under"
-                    + " benchmarks/results.")
+            description = "Run long enough for publishable figures. Saves them in a dated directory under"
+                    + " benchmarks/results unless --results is given.")
     private boolean isFull;
 
     @Mixin
@@ -78,7 +81,7 @@ final class BenchCommand implements Callable<Integer> {
             return ExitCode.DONE.code();
         }
         if (isSmoke && isFull) {
-            throw options.wrong("--smoke and --full exclude one another");
+            throw options.wrong("--smoke and --full cannot be combined");
         }
         final Effort effort = isSmoke ? Effort.SMOKE : isFull ? Effort.FULL : Effort.QUICK;
         final Sheet sheet = options.begin(
@@ -103,7 +106,7 @@ final class BenchCommand implements Callable<Integer> {
             chosen.add(rigs.stream()
                     .filter(rig -> rig.name().equals(name))
                     .findFirst()
-                    .orElseThrow(() -> options.wrong("no such rig: " + name + "; choose of: "
+                    .orElseThrow(() -> options.wrong("no such benchmark: " + name + "; choose one of: "
                             + rigs.stream().map(Rig::name).collect(Collectors.joining(", ")))));
         }
         return chosen.isEmpty() ? rigs : chosen;

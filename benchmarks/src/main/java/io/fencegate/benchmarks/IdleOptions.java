@@ -14,8 +14,8 @@ final class IdleOptions {
 
     @Option(
             names = "--idle",
-            description = "What threads do that wait for one another: spin, yield or backoff"
-                    + " (default: spin with two cores or more, else yield).")
+            description = "Idle strategy of waiting threads: spin, yield or backoff (default:"
+                    + " spin with two cores or more, else yield).")
     private String idle;
 
     /**
@@ -32,7 +32,8 @@ final class IdleOptions {
         try {
             return Idling.valueOf(idle.toUpperCase(Locale.ROOT));
         } catch (final IllegalArgumentException unknown) {
-            throw new ParameterException(spec.commandLine(), "--idle=" + idle + " is none of: spin, yield, backoff");
+            throw new ParameterException(
+                    spec.commandLine(), "--idle=" + idle + " is invalid; expected spin, yield or backoff");
         }
     }
 }

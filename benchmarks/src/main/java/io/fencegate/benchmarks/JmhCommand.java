@@ -22,11 +22,14 @@ import picocli.CommandLine.Parameters;
 /** {@code bench jmh}: each step of one write alone, or those that the user names. */
 @Command(
         name = "jmh",
-        description = "Measure the steps of one write, each alone in a JVM of its own (JMH), with the bytes that it"
-                + " allocates.",
+        description = {
+            "Measure the time and allocation of each step of a write.",
+            "Each step runs under JMH in its own JVM."
+        },
         footer = {
             "",
-            "Exit codes: 0 measured; 2 wrong usage; 4 a step failed or an answer was wrong; 130 stopped by Ctrl-C."
+            "Exit codes: 0 measured; 2 invalid usage; 4 a step failed or a response was wrong;"
+                    + " 130 stopped by Ctrl-C."
         })
 final class JmhCommand implements Callable<Integer> {
     private static final int WARMUPS = 2;
@@ -42,14 +45,14 @@ final class JmhCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "PATTERN",
             defaultValue = "",
-            description = "Only the steps whose name holds this, in whatever case (default: all).")
+            description = "Run only steps whose name contains PATTERN, ignoring case (default: all).")
     private String pattern;
 
     @Option(
             names = "--iteration",
             defaultValue = "500",
-            description = "Milliseconds of one iteration; a JVM warms up for two and measures five"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Iteration time in milliseconds; each JVM runs two warm-up and five measured"
+                    + " iterations (default: ${DEFAULT-VALUE}).")
     private int iterationMs;
 
     @Option(names = "--forks", defaultValue = "1", description = "JVMs for each step (default: ${DEFAULT-VALUE}).")
@@ -88,7 +91,7 @@ final class JmhCommand implements Callable<Integer> {
                 .filter(step -> step.label().toLowerCase(Locale.ROOT).contains(wanted))
                 .toList();
         if (steps.isEmpty()) {
-            throw options.wrong("no step is named like this: " + pattern);
+            throw options.wrong("no step matches: " + pattern);
         }
         return steps;
     }

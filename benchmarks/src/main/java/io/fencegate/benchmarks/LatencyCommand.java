@@ -21,15 +21,18 @@ import picocli.CommandLine.Option;
 /** {@code bench latency}: latencies of writes under whatever load the user names. */
 @Command(
         name = "latency",
-        description =
-                "Measure latencies of writes under loads of your own: every transport with every durability, length,"
-                        + " number of writers and rate. Lists are separated by commas.",
+        description = {
+            "Measure write latency under a custom load.",
+            "Runs every combination of transport, durability, length, writer count and rate."
+                    + " Separate list values with commas."
+        },
         footer = {
             "",
-            "With --rate, a latency is counted from the time at which its message should have been sent, whatever the"
-                    + " answers before it did; a rate that was not held makes a failed row. Without, each writer waits"
-                    + " for its answer (closed loop).",
-            "Exit codes: 0 measured; 2 wrong usage; 4 a rate was missed or an answer was wrong; 130 stopped by Ctrl-C."
+            "With --rate, latency is measured from each message's scheduled send time (open loop), and a"
+                    + " row fails if the rate is not sustained. Without it, each writer waits for its"
+                    + " response (closed loop).",
+            "Exit codes: 0 measured; 2 invalid usage; 4 a rate was missed or a response was wrong;"
+                    + " 130 stopped by Ctrl-C."
         })
 final class LatencyCommand implements Callable<Integer> {
     /** Each is a client of its own, and more of them do not fit into the heap of a command. */
@@ -48,41 +51,51 @@ final class LatencyCommand implements Callable<Integer> {
     @Mixin
     private IdleOptions idle;
 
-    @Option(names = "--transport", split = ",", defaultValue = "ipc", description = "ipc, udp (default: ipc).")
+    @Option(
+            names = "--transport",
+            split = ",",
+            defaultValue = "ipc",
+            description = "Transports: ipc, udp (default: ipc).")
     private List<Transport> transports;
 
     @Option(
             names = "--length",
             split = ",",
             defaultValue = "64",
-            description = "Bytes of a message (default: ${DEFAULT-VALUE}).")
+            description = "Message lengths in bytes (default: ${DEFAULT-VALUE}).")
     private List<Integer> lengths;
 
     @Option(
             names = "--writers",
             split = ",",
             defaultValue = "1",
-            description = "Writers, each with a session and a resource of its own; one thread is the client of all"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Numbers of writers. Each has its own session and resource;"
+                    + " one thread drives them all (default: ${DEFAULT-VALUE}).")
     private List<Integer> writers;
 
     @Option(
             names = "--durability",
             split = ",",
             defaultValue = "process",
-            description = "What an answer waits for: process, disk (default: process).")
+            description = "Durability levels: process, disk (default: process).")
     private List<Durability> durabilities;
 
     @Option(
             names = "--rate",
             split = ",",
-            description = "Messages a second, of all writers together (default: closed loop).")
+            description = "Total messages per second across all writers (default: closed loop).")
     private List<Long> rates;
 
-    @Option(names = "--seconds", defaultValue = "5", description = "That count (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seconds",
+            defaultValue = "5",
+            description = "Measurement time in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    @Option(names = "--warmup", defaultValue = "2", description = "Seconds before (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--warmup",
+            defaultValue = "2",
+            description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
     private int warmup;
 
     LatencyCommand(final Terminal terminal, final Interruption interruption) {

@@ -22,15 +22,18 @@ import picocli.CommandLine.Parameters;
 /** {@code bench peers}: what others pay for a fenced write, and for a lock, beside ours. */
 @Command(
         name = "peers",
-        description =
-                "Measure fenced writes and locks of other systems beside ours, in turns in one run: same payload, same"
-                        + " number of writers, same durability class. A peer that is not installed is skipped, and said"
-                        + " to be. A lock is acquired and given back by one client. Fencegate runs in its own process,"
-                        + " with the profiles laptop and pinned; writes go back to back and at 200 a second.",
+        description = {
+            "Compare fenced writes and locks with other systems.",
+            "The systems alternate in one run with the same payload, writer count and durability"
+                    + " class. A peer that is not installed is reported as skipped."
+                    + " One client acquires and releases each lock."
+                    + " Fencegate runs in its own process with the laptop and pinned profiles."
+                    + " Writes are sent back to back, and at 200 per second."
+        },
         footer = {
             "",
-            "Exit codes: 0 measured or skipped; 2 wrong usage; 4 a peer broke or an answer was wrong; 130 stopped by"
-                    + " Ctrl-C."
+            "Exit codes: 0 measured or skipped; 2 invalid usage;"
+                    + " 4 a peer failed or a response was wrong; 130 stopped by Ctrl-C."
         })
 final class PeersCommand implements Callable<Integer> {
     private static final double SECONDS_MIN = 0.01;
@@ -45,23 +48,29 @@ final class PeersCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "NAME",
-            description = "Of the peers: redis, postgresql, etcd, zookeeper, hazelcast, bookkeeper (default: all).")
+            description = "Systems to compare with: redis, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
+                    + " (default: all).")
     private List<String> names = List.of();
 
     @Option(
             names = "--writers",
             split = ",",
             defaultValue = "1,16",
-            description = "Writers at a time, each with a connection of its own (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Numbers of concurrent writers, each with its own connection (default:" + " ${DEFAULT-VALUE}).")
     private List<Integer> writers;
 
-    @Option(names = "--length", defaultValue = "64", description = "Bytes of a payload (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--length",
+            defaultValue = "64",
+            description = "Payload length in bytes (default: ${DEFAULT-VALUE}).")
     private int length;
 
     @Option(
             names = "--seconds",
             defaultValue = "2",
-            description = "For each subject of a line, over all its blocks (default: ${DEFAULT-VALUE}).")
+            description = "Total measurement time in seconds for each system in a result row (default:"
+                    + " ${DEFAULT-VALUE}).")
     private double seconds;
 
     @Option(
@@ -100,7 +109,7 @@ final class PeersCommand implements Callable<Integer> {
         for (final String name : names) {
             if (!PeersSize.allNames().contains(name)) {
                 throw options.wrong(
-                        "no such peer: " + name + "; choose of: " + String.join(", ", PeersSize.allNames()));
+                        "no such peer: " + name + "; choose one of: " + String.join(", ", PeersSize.allNames()));
             }
         }
         for (final int count : writers) {
@@ -129,7 +138,7 @@ final class PeersCommand implements Callable<Integer> {
         } catch (final InterruptedException stopped) {
             process.destroy();
             Thread.currentThread().interrupt();
-            throw new IOException("stopped while the peers are installed", stopped);
+            throw new IOException("interrupted while installing the peers", stopped);
         }
     }
 }

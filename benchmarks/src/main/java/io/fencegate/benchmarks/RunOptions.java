@@ -26,15 +26,15 @@ final class RunOptions {
     @Option(
             names = "--results",
             paramLabel = "DIR",
-            description =
-                    "Keep tables, environment, distributions and plots in this folder, which must be new or empty.")
+            description = "Save tables, environment, distributions and plots in this directory, which must"
+                    + " be new or empty.")
     private Path results;
 
     @Option(
             names = "--dir",
             defaultValue = "${sys:java.io.tmpdir}",
-            description = "Where journals, logs and data lie while it runs: the disk that is measured"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Working directory for journals, logs and data; its disk is the one measured (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Path directory;
 
     /**

@@ -17,10 +17,14 @@ import picocli.CommandLine.Option;
 /** {@code bench sequencer}: leases on clusters of the user's choice. */
 @Command(
         name = "sequencer",
-        description = "Measure leases at a sequencer in turns with a cluster, of as many nodes, that only echoes.",
+        description = {
+            "Measure lease latency against an echo-only cluster.",
+            "Both clusters have the same number of nodes and run in alternating blocks."
+        },
         footer = {
             "",
-            "Exit codes: 0 measured; 2 wrong usage; 4 an answer was wrong or a cluster broke; 130 stopped by Ctrl-C."
+            "Exit codes: 0 measured; 2 invalid usage; 4 a response was wrong or a cluster failed;"
+                    + " 130 stopped by Ctrl-C."
         })
 final class SequencerCommand implements Callable<Integer> {
     private static final Set<Integer> NODES = Set.of(1, 3, 5);
@@ -32,26 +36,25 @@ final class SequencerCommand implements Callable<Integer> {
     @Mixin
     private RunOptions options;
 
-    @Option(names = "--nodes", defaultValue = "3", description = "Of each cluster: 1, 3, 5 (default: 3).")
+    @Option(names = "--nodes", defaultValue = "3", description = "Nodes in each cluster: 1, 3 or 5 (default: 3).")
     private int nodes;
 
     @Option(
             names = "--sync",
             defaultValue = "0",
-            description = "Logs of the clusters: 0 page cache, 1 synced (default: 0).")
+            description = "File sync level of the cluster logs: 0 for page cache, 1 for disk (default: 0).")
     private int fileSyncLevel;
 
     @Option(
             names = "--messages",
             defaultValue = "500",
-            description = "Acquires that count, rounded up to whole blocks (default: ${DEFAULT-VALUE}).")
+            description = "Number of measured acquires, rounded up to whole blocks (default: ${DEFAULT-VALUE}).")
     private int messages;
 
     @Option(
             names = "--awake",
-            description =
-                    "No thread of a cluster sleeps, all yield, so that sleeps hide nothing (default: they idle as they"
-                            + " are shipped).")
+            description = "Make cluster threads yield instead of sleep, so that wake-up time does not hide"
+                    + " other costs (default: the standard idle strategies).")
     private boolean isAwake;
 
     SequencerCommand(final Terminal terminal, final Interruption interruption) {
@@ -62,7 +65,7 @@ final class SequencerCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!NODES.contains(nodes)) {
-            throw options.wrong("--nodes=" + nodes + " is none of 1, 3, 5");
+            throw options.wrong("--nodes=" + nodes + " is invalid; expected 1, 3 or 5");
         }
         options.check("--sync", fileSyncLevel, 0, 1);
         options.check("--messages", messages, 1, MESSAGES_MAX);

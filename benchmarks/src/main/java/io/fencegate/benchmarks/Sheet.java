@@ -87,7 +87,7 @@ final class Sheet implements Results {
             } catch (final WrongAnswerException wrong) {
                 rows.addAll(broken.rows(Outcome.FAILED, wrong.getMessage()));
             } catch (final Exception failure) {
-                rows.addAll(broken.rows(Outcome.FAILED, "the rig broke: " + failure));
+                rows.addAll(broken.rows(Outcome.FAILED, "the benchmark failed: " + failure));
             }
         }
         rows.sort(Comparator.comparingInt(Sheet::place));
@@ -115,7 +115,7 @@ final class Sheet implements Results {
         } else {
             Table.text(rows).forEach(reader.terminal::print);
         }
-        folder.ifPresent(kept -> reader.terminal.say("kept in " + kept.folder()));
+        folder.ifPresent(kept -> reader.terminal.say("results saved in " + kept.folder()));
         if (rows.stream().anyMatch(row -> row.outcome() == Outcome.FAILED)) {
             return ExitCode.VIOLATION.code();
         }

@@ -69,7 +69,7 @@ class BenchCommandTest {
         assertEquals(List.of("broken", "wrong", "good"), order);
         final String table = Files.readString(kept.resolve("table.md"));
         assertTrue(table.contains("| P9 |") && table.contains("no space left on device"), table);
-        assertTrue(table.contains("| P10 |") && table.contains("wrong answer: number=3 first=4"), table);
+        assertTrue(table.contains("| P10 |") && table.contains("wrong response: number=3 first=4"), table);
         assertTrue(table.contains("| P1 |"), table);
     }
 

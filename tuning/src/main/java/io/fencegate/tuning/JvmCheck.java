@@ -31,11 +31,12 @@ final class JvmCheck {
                 "jvm",
                 old || !missing.isEmpty() ? Health.FAIL : Health.OK,
                 found,
-                "Agrona and Chronicle reach into java.base for mapped memory; without these flags nothing starts, or a"
-                        + " journal opens read-only, and Chronicle may call home",
+                "Agrona and Chronicle need JDK 17 or newer and access to java.base internals;"
+                        + " without these flags start-up fails or the journal opens read-only, and Chronicle may"
+                        + " send usage analytics",
                 old
                         ? "apt-get install openjdk-17-jdk-headless"
-                        : "start by ./fencegate, or with java @tuning/jvm/required.args");
+                        : "use the fencegate launcher, or run java @tuning/jvm/required.args");
     }
 
     private boolean holds(final String flag) {
@@ -49,6 +50,6 @@ final class JvmCheck {
                     .filter(property.group(2)::equals)
                     .isPresent();
         }
-        throw new IllegalStateException("a flag that cannot be checked: flag=" + flag);
+        throw new IllegalStateException("cannot check the JVM flag: flag=" + flag);
     }
 }

@@ -27,8 +27,8 @@ final class MemoryChecks {
                 "huge-pages",
                 mode.equals("always") ? Health.WARN : Health.OK,
                 "transparent_hugepage=" + mode,
-                "the kernel collapses pages behind the back of whoever runs: pauses of milliseconds on the line, and"
-                        + " more memory than was asked for",
+                "the kernel merges pages in the background, which can pause the event loop for"
+                        + " milliseconds and increases memory use",
                 "echo madvise > " + HUGE_PAGES);
     }
 
@@ -40,7 +40,8 @@ final class MemoryChecks {
                 "swap",
                 risk ? Health.WARN : Health.OK,
                 "swap_kb=" + swapKb + " vm.swappiness=" + swappiness,
-                "journal pages push the fence table out to disk, and the next check waits for it: a paused gateway",
+                "journal pages can push the fence table into swap, and the gateway then stalls on the"
+                        + " next token check",
                 "sysctl -w vm.swappiness=1");
     }
 
@@ -52,8 +53,8 @@ final class MemoryChecks {
                 "write-back",
                 server && background > BACKGROUND_MAX ? Health.WARN : Health.OK,
                 "dirty_background=" + background + " limit=" + BACKGROUND_MAX,
-                "the journal is mapped memory: the more of it the kernel holds back, the longer a sync, and all"
-                        + " processes stop when too much has gathered",
+                "the journal is memory-mapped: more dirty pages make each sync slower, and the kernel"
+                        + " blocks writers when too many accumulate",
                 "sysctl -w vm.dirty_background_bytes=268435456 vm.dirty_bytes=1073741824");
     }
 

@@ -62,8 +62,8 @@ final class ProcessorChecks {
                 "cores",
                 health,
                 "cores=" + cores + " spinning=" + spinning + " pinned=" + pinned + " isolated=" + isolated,
-                "a thread that never sleeps and shares its core stops the others for a whole time slice: milliseconds"
-                        + " instead of microseconds",
+                "a spinning thread that shares its core blocks other threads for a whole time slice,"
+                        + " raising latency from microseconds to milliseconds",
                 mend);
     }
 
@@ -128,7 +128,7 @@ final class ProcessorChecks {
                 "governor",
                 fits ? Health.OK : Health.WARN,
                 "governor=" + governor.orElse("none (a virtual machine)"),
-                "a core that saves power answers the first write after a pause many times slower",
+                "a core in power-saving mode handles the first write after an idle period" + " much more slowly",
                 "cpupower frequency-set -g performance");
     }
 
@@ -141,8 +141,8 @@ final class ProcessorChecks {
                 "clock-source",
                 fast ? Health.OK : Health.WARN,
                 "clocksource=" + current + " available=" + available.replace(' ', ','),
-                "driver, journal and line read a clock in every turn; with this one each read is a system call of about"
-                        + " a microsecond",
+                "the media driver, journal and event loop read the clock in every duty cycle;"
+                        + " with a slow clock source each read is a system call of about a microsecond",
                 available.contains("tsc")
                         ? "echo tsc > " + directory + "current_clocksource"
                         : "boot with clocksource=tsc tsc=reliable");

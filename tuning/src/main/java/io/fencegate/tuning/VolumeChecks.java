@@ -37,8 +37,8 @@ final class VolumeChecks {
                 health,
                 "/dev/shm total=" + volume.map(HostFacts.Volume::totalBytes).orElse(0L) + " free=" + usable + " wanted="
                         + enough,
-                "each driver keeps its term buffers there, three a stream; when it is full, the driver dies by SIGBUS"
-                        + " at a write; containers get 64 MiB",
+                "each media driver keeps three term buffers per stream there, and crashes with SIGBUS if"
+                        + " it fills up; containers often get only 64 MiB",
                 "mount -o remount,size=" + Math.max(2, 2 * enough / GIB) + "g /dev/shm");
     }
 
@@ -52,8 +52,8 @@ final class VolumeChecks {
                 receiveMax < receive || sendMax < send ? Health.FAIL : Health.OK,
                 "net.core.rmem_max=" + receiveMax + " wanted=" + receive + " net.core.wmem_max=" + sendMax + " wanted="
                         + send,
-                "the driver refuses to start a stream whose window does not fit the socket's buffer; smaller buffers"
-                        + " lose bursts, and each loss is a retransmission",
+                "the media driver refuses a stream whose window exceeds the socket buffer;"
+                        + " small buffers also drop packets in bursts, causing retransmissions",
                 "sysctl -w net.core.rmem_max=" + receive + " net.core.wmem_max=" + send);
     }
 
@@ -82,8 +82,8 @@ final class VolumeChecks {
                 "journal",
                 health,
                 "directory=" + directory + " type=" + type + " free=" + usable + " least=" + least,
-                "fences must outlive a power loss, locks and mapped pages must be this machine's own, and a full disk"
-                        + " refuses writes",
+                "the journal needs a local, persistent file system for its locks, memory mapping and"
+                        + " syncs; writes are refused when the disk is full",
                 network || fleeting
                         ? "./fencegate up --dir /var/lib/fencegate"
                         : "./fencegate up --dir DIRECTORY_ON_A_LARGER_VOLUME");

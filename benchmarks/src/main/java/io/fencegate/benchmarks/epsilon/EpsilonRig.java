@@ -51,7 +51,7 @@ public final class EpsilonRig implements Rig {
 
     @Override
     public String description() {
-        return "writes that a gateway process takes which never collects garbage, in a heap of 128 MiB";
+        return "writes accepted by a gateway with a 128 MiB heap and no garbage collection";
     }
 
     @Override

@@ -25,7 +25,7 @@ final class Allocations {
     Allocations(final Thread otherThread) {
         otherId = otherThread.getId();
         if (!threads.isThreadAllocatedMemorySupported() || !threads.isThreadAllocatedMemoryEnabled()) {
-            throw new IllegalStateException("this JVM does not count what a thread allocates");
+            throw new IllegalStateException("this JVM cannot measure allocation per thread");
         }
     }
 

@@ -156,7 +156,7 @@ final class Disturbance {
         thread.join(JOIN_MS);
         if (thread.isAlive() || failure != null || done == 0) {
             throw new IllegalStateException(
-                    "the disturbance did not disturb: done=" + done + " isAlive=" + thread.isAlive(), failure);
+                    "the background load did not run: done=" + done + " isAlive=" + thread.isAlive(), failure);
         }
         return done;
     }

@@ -111,7 +111,7 @@ public final class DisturbedRig implements Rig {
 
     @Override
     public String description() {
-        return "tail of writes at a stated rate beside syncs, audits, replays, checkpoints, changes of segment, against the same without";
+        return "tail latency at a fixed rate, with and without syncs, audits, replays, checkpoints and segment rolls";
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class FirstWritesRig implements Rig {
 
     @Override
     public String description() {
-        return "first 10,000 writes of a gateway process that was warmed up, beside one that was not";
+        return "latency of a gateway's first 10,000 writes, with and without warm-up";
     }
 
     @Override

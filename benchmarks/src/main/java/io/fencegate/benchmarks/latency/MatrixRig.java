@@ -35,7 +35,7 @@ public final class MatrixRig implements Rig {
 
     @Override
     public String description() {
-        return "latencies of writes over transports, durabilities, lengths, writers and rates, beside nothing";
+        return "write latency by transport, durability, length, writer count and rate (no baseline)";
     }
 
     @Override

@@ -85,7 +85,7 @@ public final class RoundTripRig implements Rig {
 
     @Override
     public String description() {
-        return "round trip of a write over " + label() + ", closed loop, beside a ping-pong with one raw append";
+        return "round trip of a write over " + label() + ", closed loop, compared with a ping-pong plus one raw append";
     }
 
     @Override

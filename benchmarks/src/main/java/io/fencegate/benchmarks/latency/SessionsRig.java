@@ -49,7 +49,7 @@ public final class SessionsRig implements Rig {
 
     @Override
     public String description() {
-        return "round trip of one writer over IPC beside 1,000 idle sessions, against alone";
+        return "round trip of one writer over IPC, with and without 1,000 idle sessions";
     }
 
     @Override
@@ -135,8 +135,8 @@ public final class SessionsRig implements Rig {
         final int alive = sessions.alive();
         final long known = gateway.gateway().counters().get(GatewayCounter.SESSIONS);
         if (alive != count || known != count + 1L) {
-            throw new WrongAnswerException("sessions are gone: wanted=" + count + " alive=" + alive + " knownToGateway="
-                    + known + ", the writer's own among them");
+            throw new WrongAnswerException("sessions were lost: wanted=" + count + " alive=" + alive
+                    + " knownToGateway=" + known + " (including the writer's)");
         }
     }
 

@@ -21,7 +21,7 @@ public record Paired<T>(List<T> subjects, List<T> floors, int blocksWanted) {
         floors = List.copyOf(floors);
         if (subjects.size() != floors.size()) {
             throw new IllegalArgumentException(
-                    "blocks do not pair: subjects=" + subjects.size() + " floors=" + floors.size());
+                    "block counts differ: subjects=" + subjects.size() + " baselines=" + floors.size());
         }
     }
 

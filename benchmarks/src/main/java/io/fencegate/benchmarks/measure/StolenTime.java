@@ -34,7 +34,7 @@ public final class StolenTime {
         try {
             return stolenMs(Files.readAllLines(FILE).get(0));
         } catch (final IOException unreadable) {
-            throw new UncheckedIOException("the system's counts cannot be read: file=" + FILE, unreadable);
+            throw new UncheckedIOException("cannot read CPU statistics: file=" + FILE, unreadable);
         }
     }
 

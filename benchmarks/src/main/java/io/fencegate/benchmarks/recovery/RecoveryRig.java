@@ -34,7 +34,7 @@ public final class RecoveryRig implements Rig {
 
     @Override
     public String description() {
-        return "records replayed and verified a second beside a raw tailer that computes the same CRCs";
+        return "records replayed and verified per second, compared with a raw tailer that computes the same CRCs";
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class RestartRig implements Rig {
 
     @Override
     public String description() {
-        return "start of a gateway to its first answer, with a long journal beside a short one, and with many resources";
+        return "time from gateway start to first response, with short and long journals and with many resources";
     }
 
     @Override

@@ -74,7 +74,7 @@ final class TailerFloor {
         records++;
         if (crc != UnsafeApi.getInt(address)) {
             throw new WrongAnswerException(
-                    "floor record=" + records + " checksum is wrong: computed=" + Integer.toHexString(crc));
+                    "baseline record=" + records + " checksum is wrong: computed=" + Integer.toHexString(crc));
         }
     }
 }

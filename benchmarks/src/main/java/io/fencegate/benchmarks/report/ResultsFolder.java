@@ -40,7 +40,7 @@ public final class ResultsFolder implements Results {
         try (var files = Files.list(folder)) {
             if (files.findAny().isPresent()) {
                 throw new IllegalArgumentException(
-                        "results are kept apart: the folder is not empty, results=" + folder);
+                        "the results directory is not empty: results=" + folder + "; choose a new or empty one");
             }
         }
         write("environment.json", environment.toJson() + "\n");

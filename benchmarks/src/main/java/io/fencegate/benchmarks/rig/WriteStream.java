@@ -66,7 +66,7 @@ public final class WriteStream implements WriteListener, AutoCloseable {
             final int messageLength,
             final Runnable onAnswer) {
         if (messageLength < 2 * Long.BYTES) {
-            throw new IllegalArgumentException("too short to be told from another: messageLength=" + messageLength);
+            throw new IllegalArgumentException("messages are too short to be unique: messageLength=" + messageLength);
         }
         this.client = client;
         this.onAnswer = onAnswer;

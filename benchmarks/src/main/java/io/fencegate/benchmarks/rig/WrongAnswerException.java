@@ -10,6 +10,6 @@ public final class WrongAnswerException extends RuntimeException {
      * @param facts as {@code name=value}
      */
     public WrongAnswerException(final String facts) {
-        super("wrong answer: " + facts);
+        super("wrong response: " + facts);
     }
 }

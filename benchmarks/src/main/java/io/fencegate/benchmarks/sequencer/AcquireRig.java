@@ -59,7 +59,7 @@ public final class AcquireRig implements Rig {
 
     @Override
     public String description() {
-        return "round trip of a lease's commands at a sequencer of 3 nodes, beside a cluster that echoes";
+        return "lease command latency on 3 nodes, compared with an echo-only cluster";
     }
 
     @Override

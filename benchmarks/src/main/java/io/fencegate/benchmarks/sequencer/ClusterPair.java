@@ -132,7 +132,7 @@ final class ClusterPair implements AutoCloseable {
     /** Nothing but the same leaders will do. */
     static void checkSame(final String before, final String after) {
         if (before.contains(NO_LEADER) || !before.equals(after)) {
-            throw new WrongAnswerException("an election voids the block: before=" + before + " after=" + after);
+            throw new WrongAnswerException("an election invalidated the block: before=" + before + " after=" + after);
         }
     }
 

@@ -79,7 +79,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
             if (workCount > 0) {
                 deadlineNs = System.nanoTime() + DEADLINE_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
-                throw new WrongAnswerException("floor sent=" + sent + " answered=" + answered + " deadline passed");
+                throw new WrongAnswerException("baseline sent=" + sent + " answered=" + answered + " deadline passed");
             }
             if (answered < last) {
                 idle.idle(workCount);
@@ -90,7 +90,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
     private boolean offer() {
         final long result = cluster.offer(message, 0, encode(message, sent + 1));
         if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
-            throw new WrongAnswerException("floor sent=" + sent + " offer=" + Publication.errorString(result));
+            throw new WrongAnswerException("baseline sent=" + sent + " offer=" + Publication.errorString(result));
         }
         sent += result > 0 ? 1 : 0;
         return result > 0;
@@ -114,7 +114,7 @@ final class EchoClient implements EgressListener, AutoCloseable {
     /** Keeps the session alive, and takes in what is there, while the other subject is measured. */
     void stayAlive() {
         if (!cluster.sendKeepAlive()) {
-            throw new WrongAnswerException("floor keepAlive=refused");
+            throw new WrongAnswerException("baseline keepAlive=refused");
         }
         cluster.pollEgress();
     }

@@ -70,7 +70,7 @@ final class LeasePipeline {
         Arrays.sort(tokens);
         for (int i = 1; i < tokens.length; i++) {
             if (tokens[i] == tokens[i - 1]) {
-                throw new WrongAnswerException("sequencer issued twice: token=" + tokens[i]);
+                throw new WrongAnswerException("sequencer issued a token twice: token=" + tokens[i]);
             }
         }
     }

@@ -42,7 +42,7 @@ public final class MemoryRig implements Rig {
             final String[] facts = line.split(" ");
             for (int i = 0; i < names.length; i++) {
                 if (facts.length != names.length || !facts[i].startsWith(names[i])) {
-                    throw new WrongAnswerException("the table's process said: " + line);
+                    throw new WrongAnswerException("unexpected output from the fence table process: " + line);
                 }
                 values[i] = Long.parseLong(facts[i].substring(names[i].length()));
             }
@@ -67,7 +67,7 @@ public final class MemoryRig implements Rig {
 
     @Override
     public String description() {
-        return "memory of a full fence table for each resource, outside the heap and on it";
+        return "off-heap and heap memory per resource in a full fence table";
     }
 
     @Override

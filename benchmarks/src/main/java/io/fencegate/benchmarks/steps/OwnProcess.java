@@ -46,13 +46,13 @@ final class OwnProcess {
                 }
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new IOException(
-                            "the process does not end: program=" + program.getSimpleName() + " seconds=" + DEADLINE_S);
+                            "the process did not exit: program=" + program.getSimpleName() + " seconds=" + DEADLINE_S);
                 }
             }
             final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.exitValue() != 0 || said.isEmpty()) {
                 throw new IOException("the process failed: program=" + program.getSimpleName() + " exitCode="
-                        + process.exitValue() + " said=" + said);
+                        + process.exitValue() + " output=" + said);
             }
             return said.substring(said.lastIndexOf('\n') + 1);
         } finally {

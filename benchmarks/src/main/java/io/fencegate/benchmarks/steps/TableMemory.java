@@ -81,6 +81,6 @@ public final class TableMemory {
                 return Long.parseLong(line.replaceAll("\\D", "")) << 10;
             }
         }
-        throw new IOException("Linux does not tell RssAnon: file=/proc/self/status");
+        throw new IOException("Linux does not report RssAnon: file=/proc/self/status");
     }
 }

@@ -75,7 +75,7 @@ public final class TableRig implements Rig {
 
     @Override
     public String description() {
-        return "fence check in tables of several sizes, random, beside dependent reads of memory";
+        return "random fence checks at several table sizes, compared with dependent memory reads";
     }
 
     @Override
@@ -114,8 +114,8 @@ public final class TableRig implements Rig {
             final Paired<Double> pairs =
                     run.turns(extent.warmups(), extent.blocks()).run(check::block, read::block);
             if (pairs.isComplete() && check.place != read.place) {
-                throw new WrongAnswerException("check and floor took different ways: resources=" + resources + " check="
-                        + check.place + " floor=" + read.place);
+                throw new WrongAnswerException("check and baseline visited different entries: resources=" + resources
+                        + " check=" + check.place + " baseline=" + read.place);
             }
             return Measure.ratio("P4", what(resources), Goal.atMost(GOAL), pairs, Double::doubleValue, NAMES, "ns");
         }

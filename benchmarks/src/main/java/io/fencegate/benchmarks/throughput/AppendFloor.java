@@ -60,7 +60,7 @@ final class AppendFloor implements AutoCloseable {
         final long counted = append(writes, stopped);
         final long nanos = System.nanoTime() - startNs;
         if (queue.records() != appended) {
-            throw new WrongAnswerException("floor appended=" + appended + " records=" + queue.records());
+            throw new WrongAnswerException("baseline appended=" + appended + " records=" + queue.records());
         }
         return new Flow(counted, nanos);
     }

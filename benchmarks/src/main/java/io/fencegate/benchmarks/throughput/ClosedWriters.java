@@ -50,7 +50,7 @@ final class ClosedWriters {
         gateway.open(false);
         final long syncs = gateway.syncs() - syncsBefore;
         if (syncs < 1) {
-            throw new WrongAnswerException("writes=" + writes + " were answered without a sync: syncs=" + syncs);
+            throw new WrongAnswerException("writes=" + writes + " were acknowledged without a sync: syncs=" + syncs);
         }
         return new SyncedFlow(writes, syncs, latencies);
     }
@@ -94,7 +94,7 @@ final class ClosedWriters {
         offeredNs[index] = System.nanoTime();
         if (!streams.get(index).offer()) {
             throw new WrongAnswerException(
-                    "a write was not taken though none of its stream is under way: stream=" + index);
+                    "a write was rejected although its stream has none in flight: stream=" + index);
         }
     }
 }

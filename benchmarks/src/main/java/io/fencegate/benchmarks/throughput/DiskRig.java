@@ -66,7 +66,7 @@ public final class DiskRig implements Rig {
 
     @Override
     public String description() {
-        return "durability=disk: latency beside append and fdatasync, and writes that share a sync";
+        return "durability=disk: latency compared with append plus fdatasync, and writes per sync";
     }
 
     @Override

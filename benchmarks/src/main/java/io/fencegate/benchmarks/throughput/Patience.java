@@ -41,7 +41,8 @@ public final class Patience {
             isIdle = true;
             sinceNs = nowNs;
         } else if (nowNs - sinceNs > ANSWER_DEADLINE_NS) {
-            throw new WrongAnswerException("no answer for seconds=" + TimeUnit.NANOSECONDS.toSeconds(nowNs - sinceNs));
+            throw new WrongAnswerException(
+                    "no response for seconds=" + TimeUnit.NANOSECONDS.toSeconds(nowNs - sinceNs));
         }
         idle.idle();
     }

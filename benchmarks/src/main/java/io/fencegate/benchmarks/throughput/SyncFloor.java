@@ -84,7 +84,7 @@ final class SyncFloor implements AutoCloseable {
             writes++;
         } while (writes < limit.writes() && nowNs - startNs < limit.nanos() && !stopped.getAsBoolean());
         if (queue.records() != appended) {
-            throw new WrongAnswerException("sync floor appended=" + appended + " records=" + queue.records());
+            throw new WrongAnswerException("sync baseline appended=" + appended + " records=" + queue.records());
         }
         return new SyncedFlow(writes, writes, latencies);
     }

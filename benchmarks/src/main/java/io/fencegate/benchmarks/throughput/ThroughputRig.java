@@ -60,7 +60,7 @@ public final class ThroughputRig implements Rig {
 
     @Override
     public String description() {
-        return "pipelined writes a second over IPC, beside appends a second to a raw queue";
+        return "pipelined writes per second over IPC, compared with appends to a raw queue";
     }
 
     @Override

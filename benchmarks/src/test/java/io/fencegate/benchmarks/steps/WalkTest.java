@@ -44,7 +44,7 @@ class WalkTest {
     void aWrongVerdictEndsTheRun() {
         try (FenceWalk fences = new FenceWalk(RandomWalk.cycle(10))) {
             final Exception wrong = assertThrows(WrongAnswerException.class, () -> fences.check(10));
-            assertEquals("wrong answer: handle=10 verdict=UNKNOWN_RESOURCE", wrong.getMessage());
+            assertEquals("wrong response: handle=10 verdict=UNKNOWN_RESOURCE", wrong.getMessage());
         }
     }
 }

@@ -49,13 +49,17 @@ import picocli.CommandLine.Help.Ansi;
  */
 @Command(
         name = "fencegate",
-        description = "Grants leases, fences writes with their tokens, and proves it from a journal.",
+        description = "Grants leases with fencing tokens, refuses writes with stale tokens, and records accepted"
+                + " writes in an auditable journal.",
         footer = {
             "",
-            "Exit codes: 0 done; 1 refused by the system; 2 wrong usage or configuration, a directory in "
-                    + "use; 3 not reachable or timed out; 4 verification found a violation or damage; 5 stopped by "
-                    + "an impossible state or a failed sync; 6 its media driver or cluster was lost; "
-                    + "126 and 127 CMD of lock cannot be run; 141 nobody reads the output any more."
+            "Run 'fencegate COMMAND --help' for a command's options and examples.",
+            "",
+            "Exit codes: 0 success; 1 request refused; 2 invalid usage or configuration, or"
+                    + " directory in use; 3 unreachable or timed out;"
+                    + " 4 verification found a violation or damage; 5 internal error or failed disk sync;"
+                    + " 6 media driver or cluster lost; 126 and 127 lock could not run CMD;"
+                    + " 141 standard output closed."
         })
 public final class Fencegate extends Program {
     /**
@@ -94,7 +98,7 @@ public final class Fencegate extends Program {
             commandLine.addSubcommand(args[0], COMMANDS.get(args[0]).apply(terminal));
         } else {
             COMMANDS.forEach((name, command) -> commandLine.addSubcommand(name, command.apply(terminal)));
-            commandLine.addSubcommand("completion", new GenerateCompletion());
+            commandLine.addSubcommand("completion", completion());
         }
         return commandLine
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -138,5 +142,19 @@ public final class Fencegate extends Program {
         commands.put("plan", PlanCommand::new);
         commands.put("jitter", JitterCommand::new);
         return commands;
+    }
+
+    private static CommandLine completion() {
+        final CommandLine completion = new CommandLine(new GenerateCompletion());
+        completion
+                .getCommandSpec()
+                .usageMessage()
+                .description(
+                        "Print a bash or zsh completion script.",
+                        "To enable completion in the current shell, run:",
+                        "",
+                        "  source <(fencegate completion)",
+                        "");
+        return completion;
     }
 }

@@ -157,10 +157,10 @@ class AuditTest implements RecoveryHandler {
         Files.write(segment, torn);
 
         audit(4, "--verify");
-        assertTrue(audit(0, "--verify", "--copy").out().contains("this copy ends there, torn at file="));
+        assertTrue(audit(0, "--verify", "--copy").out().contains("this copy has a torn tail: file="));
         final InProcess rows = audit(0, "--copy");
         assertEquals(5, rows.out().lines().count(), rows.out());
-        assertTrue(rows.err().contains("this copy is torn: file="), rows.err());
+        assertTrue(rows.err().contains("this copy has a torn tail: file="), rows.err());
         assertEquals(5, audit(4).out().lines().count());
     }
 
@@ -168,20 +168,20 @@ class AuditTest implements RecoveryHandler {
     void anOperatorIsToldWhatHelpsAgainstDamage() throws IOException {
         final Path checkpoint = directory.resolve("checkpoint-000000000001");
         flip(checkpoint, 40);
-        assertTrue(repair(4).err().contains("the next start of the gateway makes it anew"));
+        assertTrue(repair(4).err().contains("at its next start the gateway rebuilds it"));
         assertTrue(repair(4, "--json").out().startsWith("{\"state\":\"REBUILT_BY_START\""));
         flip(checkpoint, 40);
-        assertEquals("nothing is damaged\n", repair(0).out());
+        assertEquals("no damage found\n", repair(0).out());
 
         final Path segment = directory.resolve("gen-000000000001/seg-000001/20000101F.cq4");
         flip(segment, new String(Files.readAllBytes(segment), StandardCharsets.ISO_8859_1).indexOf("world"));
         assertTrue(repair(4, "--json").out().startsWith("{\"state\":\"CUTTABLE\""));
-        assertTrue(repair(4).err().contains("To give up what would be lost: --cut-at 5"));
+        assertTrue(repair(4).err().contains("To discard the records listed above, run this command with --cut-at 5"));
         final InProcess retained = InProcess.run("journal", "retain", directory.toString(), "--last", "0");
         assertEquals(4, retained.exitCode());
-        assertTrue(retained.err().contains("; from there on nothing was removed"), retained.err());
+        assertTrue(retained.err().contains("; removal stopped at the damage"), retained.err());
         assertTrue(repair(0, "--cut-at", "5").err().contains("no fence was lost"));
-        assertEquals("nothing is damaged\n", repair(0).out());
+        assertEquals("no damage found\n", repair(0).out());
     }
 
     private InProcess repair(final int exitCode, final String... options) {

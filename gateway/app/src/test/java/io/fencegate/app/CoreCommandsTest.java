@@ -39,7 +39,7 @@ class CoreCommandsTest {
             up --set threads.mode=pinned --set threads.cores=0,1                      | takes one core
             gateway --set threads.mode=pinned --set threads.cores=1023                | core=1023
             sequencer --set sequencer.idle=spin                                       | cannot spin
-            sequencer --nodes 1 --set sequencer.idle=spin                             | needs a core of its own
+            sequencer --nodes 1 --set sequencer.idle=spin                             | needs its own core
             """)
     void badInputNamesItsCause(final String command, final String cause) {
         final InProcess refused =

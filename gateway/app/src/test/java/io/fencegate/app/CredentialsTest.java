@@ -37,7 +37,7 @@ class CredentialsTest {
 
         final InProcess again = run("credentials", file.toString(), "add", "alice", "--client", login.toString());
         assertEquals(2, again.exitCode());
-        assertTrue(again.err().contains("not overwritten"), again.err());
+        assertTrue(again.err().contains("the file already exists"), again.err());
         final InProcess bob = run("credentials", file.toString(), "add", "bob", "--json");
         assertTrue(bob.out().matches("\\{\"added\":\"bob\",\"file\":.*,\"secret\":\"[0-9a-f]{48}\"}\n"), bob.out());
         final InProcess spoken = InProcess.run(
@@ -46,7 +46,7 @@ class CredentialsTest {
 
         final InProcess limited = run("credentials", file.toString(), "add", "carol", "--prefix", "orders/", "--json");
         assertTrue(limited.out().contains("\"prefix\":\"orders/\""), limited.out() + limited.err());
-        assertRefused("no name begins so", "credentials", file.toString(), "add", "carol", "--prefix", "or\tders");
+        assertRefused("invalid prefix", "credentials", file.toString(), "add", "carol", "--prefix", "or\tders");
 
         assertEquals(
                 "alice\nbob\ncarol prefix=orders/\n",
@@ -55,21 +55,21 @@ class CredentialsTest {
         assertEquals(
                 "{\"name\":\"alice\"}\n{\"name\":\"carol\",\"prefix\":\"orders/\"}\n",
                 run("credentials", file.toString(), "--json").out());
-        assertRefused("nobody has that name", "credentials", file.toString(), "remove", "bob");
+        assertRefused("no such principal: name=bob", "credentials", file.toString(), "remove", "bob");
         assertEquals(0, run("credentials", file.toString(), "remove", "carol").exitCode());
-        assertRefused("nobody would be left", "credentials", file.toString(), "remove", "alice");
+        assertRefused("cannot remove the last principal", "credentials", file.toString(), "remove", "alice");
     }
 
     @Test
     void whatIsNoFileOfCredentialsIsRefusedAndNotShown() throws IOException {
         final Path file = directory.resolve("nodes");
         final String sequencer = "sequencer.credentials.file=" + file;
-        assertRefused("there is no such file", "sequencer", "--set", sequencer);
-        assertRefused("there is no such file", "gateway", "--set", "gateway.credentials.file=" + file);
-        assertRefused("there is no such file", "credentials", file.toString());
+        assertRefused("no such credentials file", "sequencer", "--set", sequencer);
+        assertRefused("no such credentials file", "gateway", "--set", "gateway.credentials.file=" + file);
+        assertRefused("no such credentials file", "credentials", file.toString());
         assertRefused("choose add or remove", "credentials", file.toString(), "ad", "alice");
-        assertRefused("1 to 64 of", "credentials", file.toString(), "add", "al ice");
-        assertRefused("1 to 64 of", "credentials", file.toString(), "add");
+        assertRefused("1 to 64 characters from", "credentials", file.toString(), "add", "al ice");
+        assertRefused("1 to 64 characters from", "credentials", file.toString(), "add");
         final InProcess tooShort =
                 InProcess.run(Map.of(), "short\n", "credentials", file.toString(), "add", "alice", "--stdin");
         assertEquals(2, tooShort.exitCode());
@@ -79,7 +79,7 @@ class CredentialsTest {
         run("credentials", file.toString(), "add", "alice");
         assertRefused(
                 "the operator has no credentials", "sequencer", "--set", sequencer, "--set", "sequencer.operator=bob");
-        assertRefused("1 to 64 of", "sequencer", "--set", sequencer, "--set", "sequencer.operator=b ob");
+        assertRefused("1 to 64 characters from", "sequencer", "--set", sequencer, "--set", "sequencer.operator=b ob");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
         assertRefused("chmod 600", "sequencer", "--set", sequencer);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -96,7 +96,7 @@ class CredentialsTest {
         assertRefused("chmod 600", acquire);
         Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
         Files.writeString(login, "long-enough-a-secret\n");
-        assertRefused("one line name:secret", acquire);
+        assertRefused("one line of the form name:secret", acquire);
         assertFalse(run(acquire).err().contains("long-enough"));
     }
 
@@ -114,8 +114,8 @@ class CredentialsTest {
             assertNotNull(ready, up.err());
             final String endpoints =
                     ready.replaceFirst(".*client\\.sequencer\\.endpoints=", "").replaceFirst(" .*", "");
-            up.awaitErr("the sequencer lets in who logs in: principals=2 operator=root");
-            up.awaitErr("the gateway lets in who logs in");
+            up.awaitErr("the sequencer requires a login: principals=2 operator=root");
+            up.awaitErr("the gateway requires a login");
 
             assertVerdict("NOT_ALLOWED", call(endpoints, alice, "acquire", "orders/1"));
             assertVerdict("LOGIN_REQUIRED", run("acquire", "orders/1", "--sequencer", endpoints, "--json"));
@@ -150,8 +150,8 @@ class CredentialsTest {
             final String bob = login(file, "bob");
             assertEquals(
                     0, run("credentials", file.toString(), "remove", "alice").exitCode());
-            up.awaitErr("the sequencer takes other credentials: principals=2");
-            up.awaitErr("the gateway takes other credentials: principals=2");
+            up.awaitErr("the sequencer reloaded its credentials: principals=2");
+            up.awaitErr("the gateway reloaded its credentials: principals=2");
             assertVerdict("NOT_ALLOWED", call(endpoints, bob, "acquire", "orders/1"));
             assertVerdict("WRONG_CREDENTIALS", call(endpoints, alice, "acquire", "orders/1"));
             assertVerdict("WRONG_CREDENTIALS", read(system, alice, "orders/1", "--json"));
@@ -160,9 +160,9 @@ class CredentialsTest {
 
     @Test
     void whatIsNoRuleIsRefused() {
-        assertRefused("say allow or forbid", "sequencer", "access", "permit", "alice", "", "acquire");
+        assertRefused("expected allow or forbid", "sequencer", "access", "permit", "alice", "", "acquire");
         assertRefused("no such right", "sequencer", "access", "allow", "alice", "", "write");
-        assertRefused("operate goes with a named", "sequencer", "access", "allow", "*", "", "operate");
+        assertRefused("the operate right requires a named", "sequencer", "access", "allow", "*", "", "operate");
     }
 
     private Spawned up(final String system, final Path file) throws IOException {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Help teaches: what a command does, how it is used, and how it ends. */
 class HelpTest {
@@ -52,6 +53,23 @@ class HelpTest {
         assertTrue(help.out().contains("\nExit codes: "), help.out());
         assertTrue(help.out().lines().allMatch(line -> line.length() <= 80), help.out());
         assertFalse(help.out().contains("\033["), "no colours but on a terminal");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "sequencer --help", "journal --help"})
+    void anOverviewHasOneLinePerCommandAt80Columns(final String args) {
+        final String help = InProcess.run(args.split(" ")).out();
+
+        final List<String> entries = help.lines()
+                .dropWhile(line -> !line.equals("Commands:"))
+                .skip(1)
+                .takeWhile(line -> !line.isBlank())
+                .toList();
+        assertFalse(entries.isEmpty(), help);
+        for (final String entry : entries) {
+            assertTrue(entry.matches(" {2}[a-z-]+ {2,}[A-Z].*\\."), "not a name and a whole sentence: " + entry);
+            assertTrue(entry.length() <= 80, entry);
+        }
     }
 
     @Test

@@ -196,9 +196,9 @@ class LockTest {
             } finally {
                 up.signal("CONT");
             }
-            assertTrue(lock.err().contains("the lease is in danger"), lock.err());
+            assertTrue(lock.err().contains("the lease may expire soon"), lock.err());
             assertTrue(lock.err().contains("CMD was ended with SIGTERM\n"), lock.err());
-            assertTrue(lock.err().contains("could not be confirmed for its whole time to live"), lock.err());
+            assertTrue(lock.err().contains("could not be confirmed for a full time to live"), lock.err());
         }
     }
 

@@ -51,7 +51,7 @@ class MountedJournalTest {
             try (Spawned gateway = role("gateway", "--floor", "0")) {
                 assertTrue(gateway.line().startsWith("READY"), gateway.err());
                 assertTrue(
-                        gateway.err().contains("a copy of the journal that is put back cannot be told"), gateway.err());
+                        gateway.err().contains("cannot detect a restored journal on this file system"), gateway.err());
                 assertTrue(gateway.err().contains("type=overlay"), gateway.err());
                 gateway.terminate();
                 assertEquals(0, gateway.awaitExit(), gateway.err());
@@ -61,9 +61,7 @@ class MountedJournalTest {
             try (Spawned gateway = role("gateway")) {
                 assertNull(gateway.line());
                 assertEquals(2, gateway.awaitExit(), gateway.err());
-                assertTrue(
-                        gateway.err().contains("cannot use the directory of the journal: dir=" + journal()),
-                        gateway.err());
+                assertTrue(gateway.err().contains("cannot use the journal directory: dir=" + journal()), gateway.err());
                 assertTrue(gateway.err().contains("Read-only file system"), gateway.err());
             }
             final InProcess audit = InProcess.run("audit", journal(), "--verify");

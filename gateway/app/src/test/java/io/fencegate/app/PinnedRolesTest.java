@@ -79,7 +79,7 @@ class PinnedRolesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "driver --set driver.cores=LAST, no other thread can have the event loop",
+        "driver --set driver.cores=LAST, core cannot be shared",
         "up --nodes 1 --set driver.cores=FIRST --set sequencer.cores=FIRST;FIRST;FIRST;FIRST"
                 + " --set aeron.threading.mode=SHARED --set aeron.shared.idle.strategy=spin, sequencer.cores="
     })

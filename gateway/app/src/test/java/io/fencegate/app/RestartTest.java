@@ -105,7 +105,7 @@ class RestartTest {
                     call("", "acquire", "orders", "--ttl", "10m").out().strip();
             final InProcess written = call("two\n", "write", "orders", "--ticket", ticket);
             assertEquals(0, written.exitCode(), written.err());
-            assertTrue(written.err().contains("goes on under another ticket: fg1.orders."), written.err());
+            assertTrue(written.err().contains("use the new ticket: fg1.orders."), written.err());
             final Matcher token =
                     Pattern.compile("ACCEPTED resource=orders token=(\\d+) ").matcher(written.out());
             assertTrue(token.find(), written.out());
@@ -116,6 +116,26 @@ class RestartTest {
             assertEquals(0, floor.exitCode(), floor.err());
             assertTrue(floor.out().startsWith("FLOOR_KEPT above token=" + token.group(1)), floor.out());
             assertEquals("two\n", call("", "read", "orders").out(), up.err());
+        }
+    }
+
+    @Test
+    void aTokenBelowTheGatewaysFloorIsExplainedByTheFloor() throws Exception {
+        final String dir = system().toString();
+        try (Spawned up = Spawned.start(directory, "up", "--nodes", "1", "--dir", dir, "--floor", "9/1")) {
+            assertNotEquals(null, up.line(), up.err());
+            final String ticket =
+                    call("", "acquire", "orders", "--ttl", "10m").out().strip();
+
+            final InProcess lock = InProcess.run("lock", "--dir", dir, "invoices", "--", "/bin/true");
+            final InProcess write = call("one\n", "write", "orders", "--ticket", ticket);
+
+            assertEquals(0, write.exitCode(), write.err());
+            assertTrue(write.err().contains("after a gateway restore (--floor)"), write.err());
+            assertTrue(write.err().contains("use the new ticket: fg1.orders."), write.err());
+            assertEquals(0, lock.exitCode(), lock.err());
+            assertTrue(lock.err().contains("below the gateway's token floor"), lock.err());
+            assertFalse(lock.err().contains("sequencer rebuild"), lock.err());
         }
     }
 
@@ -152,7 +172,7 @@ class RestartTest {
             assertEquals(
                     0,
                     InProcess.run("keygen", "--retire", first, file.toString()).exitCode());
-            up.awaitErr("takes other keys: fingerprints=" + second + System.lineSeparator());
+            up.awaitErr("reloaded its seal keys: fingerprints=" + second + System.lineSeparator());
             final InProcess stale = call("one\n", "write", "orders", "--ticket", ticket);
             assertTrue(stale.exitCode() == 1 && stale.err().contains("BAD_SEAL"), stale.err());
             final InProcess retired = call("", "sequencer", "keys", "retire", first, "--json");

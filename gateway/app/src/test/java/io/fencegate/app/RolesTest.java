@@ -50,7 +50,7 @@ class RolesTest {
             assertEquals(6, gateway.awaitExit(), gateway.err());
             assertTrue(gateway.err()
                     .lines()
-                    .anyMatch(line -> line.startsWith("fencegate: stopped: the media driver is gone")
+                    .anyMatch(line -> line.startsWith("fencegate: stopped: the media driver stopped")
                             && line.contains("exit=6")));
             assertFalse(gateway.err().contains("\tat "), gateway.err());
         }
@@ -63,7 +63,7 @@ class RolesTest {
         try (Spawned driver = role("driver")) {
             assertReady(driver);
             try (Spawned gateway = role("gateway")) {
-                assertRefused(gateway, 2, "there is no journal; if its volume is not mounted, mount it");
+                assertRefused(gateway, 2, "there is no journal; if the journal's volume is not mounted, mount it");
                 assertFalse(Files.exists(directory.resolve("journal")));
             }
             try (Spawned gateway = role("gateway", "--floor", "7/5")) {
@@ -116,7 +116,7 @@ class RolesTest {
             try (HeldDriver held = new HeldDriver(aeronDirectory);
                     Spawned gateway = role("gateway", "--floor", "0", "--set", "aeron.driver.timeout=3000")) {
                 Await.until(
-                        () -> held.holdUp() && gateway.err().contains("the media driver lives but does not answer yet"),
+                        () -> held.holdUp() && gateway.err().contains("the media driver is running but not responding"),
                         () -> "the gateway does not say why it waits");
                 assertReady(gateway);
 
@@ -152,7 +152,7 @@ class RolesTest {
             }
 
             assertEquals(6, gateway.awaitExit(), gateway.err());
-            assertTrue(gateway.err().contains("stood still for longer than it waits"), gateway.err());
+            assertTrue(gateway.err().contains("was paused past the driver's timeout"), gateway.err());
         }
     }
 
@@ -193,8 +193,8 @@ class RolesTest {
                 assertRefused(gateway, 2, "udpRequests=" + taken);
                 assertRefused(fileUser, 2, file.toString());
                 assertEquals("something else\n", Files.readString(file));
-                assertRefused(node, 2, "a port of this node cannot be used: node=0 endpoint=" + taken);
-                assertRefused(unknown, 2, "there is no such node: --node 1 nodes=1");
+                assertRefused(node, 2, "cannot bind a sequencer port: node=0 endpoint=" + taken);
+                assertRefused(unknown, 2, "no such node: --node 1 nodes=1");
             }
         }
     }

@@ -291,10 +291,10 @@ class SystemTest {
 
         assertEquals(1, written.exitCode());
         assertTrue(written.err().contains("BAD_SEAL"), written.err());
-        assertTrue(written.err().contains("it is of another system, or was altered"), written.err());
+        assertTrue(written.err().contains("the ticket was altered, comes from another system"), written.err());
         assertEquals(1, renewed.exitCode());
-        assertTrue(renewed.err().contains("knows no such lease"), renewed.err());
-        assertTrue(renewed.err().contains("its ticket is of another system"), renewed.err());
+        assertTrue(renewed.err().contains("does not know this lease"), renewed.err());
+        assertTrue(renewed.err().contains("the ticket comes from another system"), renewed.err());
     }
 
     @Test
@@ -333,7 +333,7 @@ class SystemTest {
                 endpoints.getProperty("client.sequencer.endpoints"));
 
         assertEquals(0, revoked.exitCode(), revoked.err());
-        assertTrue(revoked.err().contains("the gateway was not told"), revoked.err());
+        assertTrue(revoked.err().contains("the old holder was not fenced"), revoked.err());
         assertEquals(0, call("x\n", "write", "unfenced", "--ticket", ticket).exitCode(), "as the sentence says");
     }
 

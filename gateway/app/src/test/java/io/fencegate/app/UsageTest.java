@@ -185,7 +185,7 @@ class UsageTest {
         final InProcess folder = InProcess.run("lock", "orders", "--", directory.toString());
 
         assertEquals(127, missing.exitCode(), missing.err());
-        assertTrue(missing.err().contains("no lease was taken: cmd=no-such-program-anywhere"), missing.err());
+        assertTrue(missing.err().contains("no lease was acquired: cmd=no-such-program-anywhere"), missing.err());
         assertEquals(126, forbidden.exitCode(), forbidden.err());
         assertTrue(forbidden.err().contains("chmod +x"), forbidden.err());
         assertEquals(126, folder.exitCode(), folder.err());
@@ -207,7 +207,7 @@ class UsageTest {
             final InProcess command = InProcess.run(args);
 
             assertEquals(3, command.exitCode(), command.err());
-            assertTrue(command.err().contains("nothing of this system runs"), command.err());
+            assertTrue(command.err().contains("no matching server is running"), command.err());
         }
     }
 
@@ -246,7 +246,7 @@ class UsageTest {
         final InProcess command = InProcess.run("acquire", "orders", "--dir", directory.toString());
 
         assertEquals(3, command.exitCode());
-        assertTrue(command.err().contains("no system runs in dir=" + directory), command.err());
+        assertTrue(command.err().contains("Fencegate is not running in dir=" + directory), command.err());
         assertFalse(command.err().contains("\tat "), command.err());
     }
 

@@ -120,7 +120,7 @@ public final class ClosedLoop {
 
     private void onAnswer(final int writer) {
         if (!isWaiting[writer]) {
-            throw new WrongAnswerException("nobody asked: writer=" + writer);
+            throw new WrongAnswerException("response without a request: writer=" + writer);
         }
         recording.answered(sentNs[writer]);
         isWaiting[writer] = false;

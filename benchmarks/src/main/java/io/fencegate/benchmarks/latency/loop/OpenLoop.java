@@ -58,7 +58,7 @@ public final class OpenLoop {
      */
     public OpenLoop(final double rate, final NanoClock clock, final IdleStrategy idle, final BooleanSupplier stopped) {
         if (!(rate > 0)) {
-            throw new IllegalArgumentException("no such rate: rate=" + rate);
+            throw new IllegalArgumentException("invalid rate: rate=" + rate);
         }
         this.rate = rate;
         recording = new Recording(clock, idle, stopped);
@@ -123,7 +123,8 @@ public final class OpenLoop {
         // A writer's own answers come in order: this one is the answer to its oldest message without one.
         final long message = answeredOf[writer] * answeredOf.length + writer;
         if (message >= sent) {
-            throw new WrongAnswerException("nobody asked: writer=" + writer + " message=" + message + " sent=" + sent);
+            throw new WrongAnswerException(
+                    "response without a request: writer=" + writer + " message=" + message + " sent=" + sent);
         }
         answeredOf[writer]++;
         answered++;

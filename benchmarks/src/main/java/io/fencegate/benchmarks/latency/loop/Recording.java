@@ -63,7 +63,7 @@ final class Recording {
             if (unanswered == 0) {
                 heardNs = now();
             } else if (now() - heardNs > SILENCE_MAX_NS) {
-                throw new WrongAnswerException("no answer: sent=" + sent + " unanswered=" + unanswered + " silentMs="
+                throw new WrongAnswerException("no response: sent=" + sent + " unanswered=" + unanswered + " silentMs="
                         + TimeUnit.NANOSECONDS.toMillis(nowNs - heardNs));
             }
             idle.idle();

@@ -59,7 +59,7 @@ final class EchoAgent implements Agent {
                 return;
             }
         }
-        throw new IllegalStateException("the floor's client takes no answers: tries=" + TRIES_MAX);
+        throw new IllegalStateException("the baseline's client is not consuming responses: tries=" + TRIES_MAX);
     }
 
     @Override

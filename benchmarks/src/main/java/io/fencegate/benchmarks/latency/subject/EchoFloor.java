@@ -86,7 +86,7 @@ public final class EchoFloor implements Subject {
         final long deadlineNs = System.nanoTime() + CONNECT_DEADLINE_NS;
         while (!pings.isConnected() || !pongs.isConnected() || !requests.isConnected() || !echoes.isConnected()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("the floor does not connect: transport=" + driver.transport());
+                throw new IllegalStateException("the baseline did not connect: transport=" + driver.transport());
             }
             LockSupport.parkNanos(CONNECT_PARK_NS);
         }
@@ -111,7 +111,7 @@ public final class EchoFloor implements Subject {
     @Override
     public int poll(final Answers told) {
         if (failure != null) {
-            throw new WrongAnswerException("floor died: cause=" + failure);
+            throw new WrongAnswerException("baseline died: cause=" + failure);
         }
         answers = told;
         return driver.doWork() + pongs.poll(onPong, FRAGMENTS_MAX);
@@ -122,8 +122,8 @@ public final class EchoFloor implements Subject {
         final long last = buffer.getLong(offset + length - Long.BYTES);
         final long expected = answered + 1;
         if (length != ping.capacity() || first != expected || last != expected || expected > sent) {
-            throw new WrongAnswerException("floor number=" + expected + " sent=" + sent + " first=" + first + " last="
-                    + last + " length=" + length);
+            throw new WrongAnswerException("baseline number=" + expected + " sent=" + sent + " first=" + first
+                    + " last=" + last + " length=" + length);
         }
         answered = expected;
         answers.onAnswer(0);

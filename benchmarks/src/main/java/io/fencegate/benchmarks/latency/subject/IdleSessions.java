@@ -49,7 +49,7 @@ public final class IdleSessions implements AutoCloseable {
                 welcomed = welcomedAfter(welcomed);
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new WrongAnswerException(
-                            "sessions are not welcomed: wanted=" + count + " welcomed=" + welcomed);
+                            "sessions were not established: wanted=" + count + " welcomed=" + welcomed);
                 }
                 LockSupport.parkNanos(PARK_NS);
             }

@@ -33,11 +33,11 @@ public record SubjectConfig(
     /** Checks the limits. */
     public SubjectConfig {
         if (messageLength < 2 * Long.BYTES) {
-            throw new IllegalArgumentException("too short to be told from another: messageLength=" + messageLength);
+            throw new IllegalArgumentException("messages are too short to be unique: messageLength=" + messageLength);
         }
         if (writers < 1 || writers > sessions.sessionsMax()) {
             throw new IllegalArgumentException(
-                    "no such number of writers: writers=" + writers + " sessionsMax=" + sessions.sessionsMax());
+                    "invalid number of writers: writers=" + writers + " sessionsMax=" + sessions.sessionsMax());
         }
     }
 

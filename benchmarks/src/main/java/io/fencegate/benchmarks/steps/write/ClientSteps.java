@@ -154,7 +154,7 @@ public class ClientSteps {
 
         @Override
         public void lose(final String reason) {
-            throw new WrongAnswerException("the session was given up: " + reason);
+            throw new WrongAnswerException("the session was lost: " + reason);
         }
     }
 
@@ -270,7 +270,8 @@ public class ClientSteps {
         @Override
         public void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {
             if (sequence != ++accepted || verdict != Verdict.ACCEPTED) {
-                throw new WrongAnswerException("told=" + sequence + " due=" + accepted + " verdict=" + verdict);
+                throw new WrongAnswerException(
+                        "acknowledged=" + sequence + " expected=" + accepted + " verdict=" + verdict);
             }
         }
 

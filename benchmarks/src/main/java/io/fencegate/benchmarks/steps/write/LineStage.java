@@ -161,12 +161,12 @@ final class LineStage implements AutoCloseable {
 
         @Override
         public void countBackPressure() {
-            throw new WrongAnswerException("the way for answers is blocked");
+            throw new WrongAnswerException("the response publication is back-pressured");
         }
 
         @Override
         public void countBlocked() {
-            throw new WrongAnswerException("the way for answers is blocked");
+            throw new WrongAnswerException("the response publication is back-pressured");
         }
     }
 }

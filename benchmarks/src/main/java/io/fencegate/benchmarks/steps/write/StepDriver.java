@@ -96,7 +96,7 @@ final class StepDriver implements AutoCloseable {
         while (!condition.getAsBoolean()) {
             aeron.conductorAgentInvoker().invoke();
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("waited too long: for=" + what);
+                throw new IllegalStateException("timed out waiting: for=" + what);
             }
             Thread.yield();
         }
@@ -131,7 +131,7 @@ final class StepDriver implements AutoCloseable {
         /** What was not sent is offered again, as long as it was not for want of room. */
         void checkRoom() {
             if (publication.availableWindow() < TERM_LENGTH >> 2) {
-                throw new WrongAnswerException("no room: window=" + publication.availableWindow());
+                throw new WrongAnswerException("the publication is full: window=" + publication.availableWindow());
             }
         }
 

@@ -33,7 +33,7 @@ public final class StepsRig implements Rig {
 
     @Override
     public String description() {
-        return "each step of one write alone: time and bytes allocated";
+        return "time and allocation of each step of a write";
     }
 
     @Override

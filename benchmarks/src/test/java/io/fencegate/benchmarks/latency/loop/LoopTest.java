@@ -93,7 +93,7 @@ class LoopTest {
         subject.stepNs = MS;
         subject.stallFromNs = 100 * MS;
         final Exception silent = assertThrows(WrongAnswerException.class, () -> open(subject, 100, 1_000 * MS));
-        assertTrue(silent.getMessage().contains("no answer"), silent::getMessage);
+        assertTrue(silent.getMessage().contains("no response"), silent::getMessage);
     }
 
     @Test

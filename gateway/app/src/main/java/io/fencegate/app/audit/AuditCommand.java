@@ -35,20 +35,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         description = {
-            "Replay a journal read-only, whether its gateway runs or not, and print its records; or " + "verify it.",
-            "Exit code 4 if it is damaged, a property does not hold, or history was rewritten."
+            "Print, verify or hash the records of a journal.",
+            "Opens the journal read-only, so the gateway may be running."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate audit ~/.local/state/fencegate --verify",
-            "  intact: checksums, positions, S3 and S4 hold: records=4 generations=1 resources=1 "
-                    + "fencesRaised=1 ...",
+            "  intact: checksums, positions, token order and sequences verified:"
+                    + " records=4 generations=1 resources=1 fencesRaised=1 ...",
             "  $ fencegate audit ~/.local/state/fencegate --hash",
             "  hash=1-4:5f2c...",
             "",
-            "Exit codes: 0 done, and intact where verified; 1 what the hash is of was removed by retention; 2 wrong "
-                    + "usage, or no journal; 4 damaged, a property does not hold, or history was rewritten."
+            "Exit codes: 0 success; 1 retention removed the hashed records;"
+                    + " 2 invalid usage, or no journal; 4 the journal is damaged, violates a fencing rule or does"
+                    + " not match the hash."
         })
 public final class AuditCommand implements Callable<Integer> {
     private static final int POLL_LIMIT = 1024;
@@ -59,57 +60,60 @@ public final class AuditCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Folder of the journal, or of the system that keeps it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
     private Path directory;
 
     @Option(
             names = "--verify",
-            description = "Check checksums, positions, S3 (tokens never fall) and S4 (sequences without gap or"
-                    + " repeat), and name the first violation.")
+            description = "Verify checksums and positions, that each resource's tokens never decrease (S3), and"
+                    + " that sequences have no gaps or repeats (S4). Reports the first violation.")
     private boolean verify;
 
-    @Option(names = "--resource", paramLabel = "NAME", description = "Only records of this resource.")
+    @Option(names = "--resource", paramLabel = "NAME", description = "Print only records of this resource.")
     private String resource;
 
     @Option(
             names = "--from",
             paramLabel = "POSITION",
             defaultValue = "1",
-            description = "Only records from this position on.")
+            description = "First position to include. Default: 1.")
     private long from;
 
-    @Option(names = "--to", paramLabel = "POSITION", description = "Only records up to this position.")
+    @Option(
+            names = "--to",
+            paramLabel = "POSITION",
+            description = "Last position to include. Default: the end of the journal.")
     private Long to;
 
-    @Option(names = "--incidents", description = "Only refused requests and starts of the gateway.")
+    @Option(names = "--incidents", description = "Print only refused requests and gateway starts.")
     private boolean incidents;
 
-    @Option(names = "--follow", description = "Go on with what the gateway appends, until Ctrl-C or --to.")
+    @Option(names = "--follow", description = "Keep printing new records until Ctrl-C or --to.")
     private boolean follow;
 
     @Option(
             names = "--against",
             paramLabel = "HASH",
-            description = "Compare with a hash that --hash told earlier, here or elsewhere: are the records of its"
-                    + " positions the same? Verifies nothing else.")
+            description = "Check that the records covered by HASH, printed earlier by --hash, are unchanged."
+                    + " Verifies nothing else.")
     private String against;
 
     @Option(
             names = "--hash",
-            description = "Tell the hash of the records from --from to --to: who keeps it can prove later that they are"
-                    + " still the same, bit by bit. Of all resources.")
+            description = "Print a hash of all records from --from to --to, for a later check with --against.")
     private boolean hash;
 
     @Option(
             names = "--copy",
-            description = "DIR was copied while its gateway wrote: a torn end is told, and is no damage.")
+            description = "Treat DIR as a copy taken while the gateway was writing:"
+                    + " a torn tail is reported but does not count as damage.")
     private boolean copy;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "table, json or csv; --json is --format json.")
+            description = "Output format: table (default), json or csv. --json is the same as --format json.")
     private RowFormat format;
 
     /**
@@ -128,10 +132,12 @@ public final class AuditCommand implements Callable<Integer> {
             // A hash is of whole records, and proves nothing of what stands behind them.
             throw new CommandException(
                     ExitCode.USAGE,
-                    "--hash and --against stand alone, with --from and --to at most: verify and print by another call");
+                    "--hash and --against cannot be combined with --verify, --resource, --incidents or"
+                            + " --follow; run separate commands");
         }
         if (verify && follow) {
-            throw new CommandException(ExitCode.USAGE, "--verify has an end, and --follow has none: use two calls");
+            throw new CommandException(
+                    ExitCode.USAGE, "--verify cannot be combined with --follow; run separate commands");
         }
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
@@ -157,7 +163,7 @@ public final class AuditCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.REFUSED, trimmed.getMessage());
         } catch (final JournalCorruptException corrupt) {
             throw new CommandException(
-                    ExitCode.VIOLATION, corrupt.getMessage() + "; nothing was changed, see: fencegate audit --verify");
+                    ExitCode.VIOLATION, corrupt.getMessage() + "; nothing was changed; see: fencegate audit --verify");
         }
     }
 
@@ -183,7 +189,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
         try (JournalReader reader = replay.open()) {
             if (first < reader.positionFirst()) {
-                terminal.say("retention removed what was before: positionFirst=" + reader.positionFirst());
+                terminal.say("retention removed earlier records: positionFirst=" + reader.positionFirst());
             }
             final RecordHandler handler = record -> rows.add(record, reader.resource(record));
             readAll(reader, handler, rows);
@@ -226,8 +232,8 @@ public final class AuditCommand implements Callable<Integer> {
 
     private void tellEnd(final Cut cut) {
         if (cut != null) {
-            terminal.say((copy ? "this copy is torn: " : "what stands behind is no part of the journal: ") + "file="
-                    + cut.file() + " position=" + cut.position() + " reason: " + cut.reason());
+            terminal.say((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
+                    + "file=" + cut.file() + " position=" + cut.position() + " reason: " + cut.reason());
         }
     }
 
@@ -266,20 +272,20 @@ public final class AuditCommand implements Callable<Integer> {
                                     .put("same", true)
                                     .put("hash", now.toString())
                                     .toString()
-                            : "same: the records of these positions are what they were: hash=" + now);
+                            : "same: the records match the hash: hash=" + now);
             return ExitCode.DONE;
         }
         if (now.positionFirst() > known.positionFirst()) {
             throw new CommandException(
                     ExitCode.REFUSED,
-                    "TRIMMED: retention removed records that the hash is of: positionFirst=" + now.positionFirst());
+                    "TRIMMED: retention removed records that the hash covers: positionFirst=" + now.positionFirst());
         }
         throw new CommandException(
                 ExitCode.VIOLATION,
                 now.positionLast() < known.positionLast()
-                        ? "history was rewritten: the journal ends before the hash does: positionLast="
+                        ? "history was rewritten: the journal ends before the last hashed position:" + " positionLast="
                                 + now.positionLast()
-                        : "history was rewritten: other records stand at these positions: hash=" + now);
+                        : "history was rewritten: the records do not match the hash: hash=" + now);
     }
 
     private ExitCode printReport(final Path journal) {

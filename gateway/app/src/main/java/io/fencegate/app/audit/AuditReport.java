@@ -20,12 +20,12 @@ public final class AuditReport {
      * @return one line
      */
     public static String text(final JournalReport report) {
-        final StringBuilder text =
-                new StringBuilder(report.isIntact() ? "intact: checksums, positions, S3 and S4 hold:" : "VIOLATED:");
+        final StringBuilder text = new StringBuilder(
+                report.isIntact() ? "intact: checksums, positions, token order and sequences verified:" : "VIOLATED:");
         if (!report.isIntact()) {
             text.append(" file=").append(report.violation().file());
             text.append(" position=").append(report.violation().position());
-            text.append(" reason: ").append(report.violation().reason()).append("; good before it:");
+            text.append(" reason: ").append(report.violation().reason()).append("; verified up to there:");
         }
         text.append(" records=").append(records(report));
         text.append(" generations=").append(report.generations());
@@ -42,7 +42,7 @@ public final class AuditReport {
             text.append("; trimmed below position=").append(report.positionFirst());
         }
         if (report.torn() != null) {
-            text.append("; this copy ends there, torn at file=")
+            text.append("; this copy has a torn tail: file=")
                     .append(report.torn().file())
                     .append(" reason: ")
                     .append(report.torn().reason());

@@ -18,9 +18,12 @@ import picocli.CommandLine.Parameters;
 /** {@code sequencer access [allow|forbid PRINCIPAL PREFIX RIGHTS…]}: who may do what. */
 @Command(
         name = "access",
-        description = "List who may do what at the sequencer, or give or take rights: acquire, revoke, watch, operate."
-                + " A rule is for one principal, or * for everybody, and for the resources whose names begin so. What"
-                + " no rule gives is not there; as long as there is no rule, everybody may do everything.",
+        description = {
+            "List or change the access rules.",
+            "A rule gives rights (acquire, revoke, watch, operate) to one principal, or to * for"
+                    + " everyone, on the resources with a given name prefix. With no rules, everything is allowed."
+                    + " Once a rule exists, anything that no rule allows is denied."
+        },
         footer = {
             "",
             "Examples:",
@@ -28,8 +31,8 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate sequencer access allow alice orders/ acquire watch",
             "  $ fencegate sequencer access forbid '*' '' acquire",
             "",
-            "Exit codes: 0 done; 1 refused, as when the caller is no operator, or somebody changed the rules"
-                    + " meanwhile; 2 wrong usage; 3 the sequencer was not reached."
+            "Exit codes: 0 success; 1 refused (for example, the caller is not an operator, or the rules"
+                    + " changed concurrently); 2 invalid usage; 3 sequencer unreachable."
         })
 public final class AccessCommand extends CallCommand {
     private static final String ROW = "%-24s  %-32s  %s";
@@ -38,7 +41,8 @@ public final class AccessCommand extends CallCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "WORD",
-            description = "allow or forbid, PRINCIPAL, PREFIX (empty: all names), RIGHTS.")
+            description = "allow or forbid, followed by PRINCIPAL, PREFIX ('' for all resources) and one or more"
+                    + " rights. Omit to list the rules.")
     private String[] words = {};
 
     private boolean isAllowed;
@@ -62,7 +66,8 @@ public final class AccessCommand extends CallCommand {
         if (!isAllowed && !words[0].equals("forbid") || words.length <= WORDS_BEFORE_RIGHTS) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "say allow or forbid, a principal, a prefix and rights, as: allow alice orders/ acquire watch");
+                    "expected allow or forbid, a principal, a prefix and rights, for example:"
+                            + " allow alice orders/ acquire watch");
         }
         int rights = 0;
         for (final String word : Arrays.asList(words).subList(WORDS_BEFORE_RIGHTS, words.length)) {
@@ -101,7 +106,7 @@ public final class AccessCommand extends CallCommand {
             print(json(known), String.format(ROW, known.principal(), known.prefix(), labels(known.rights())));
         }
         if (rules.rules().isEmpty()) {
-            terminal().say("there are no rules: everybody may do everything");
+            terminal().say("no access rules are set: every client has all rights");
         }
     }
 
@@ -125,6 +130,6 @@ public final class AccessCommand extends CallCommand {
             }
         }
         throw new CommandException(
-                ExitCode.USAGE, "no such right: " + label + "; choose of acquire, revoke, watch, operate");
+                ExitCode.USAGE, "no such right: " + label + "; choose one of acquire, revoke, watch, operate");
     }
 }

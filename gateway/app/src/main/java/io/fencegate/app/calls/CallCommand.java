@@ -171,9 +171,9 @@ public abstract class CallCommand implements Callable<Integer> {
     protected final void warnOfShortTime(final Duration ttl, final long askedNs) {
         final long roundTripNs = System.nanoTime() - askedNs;
         if (roundTripNs >= ttl.toNanos()) {
-            terminal.say("the lease may be over already: its time to live is shorter than the round trip: ttlMs="
-                    + ttl.toMillis() + " roundTripMs=" + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
-                    + "; ask for a longer --ttl");
+            terminal.say("the lease may have expired already: its time to live is shorter than the round trip:"
+                    + " ttlMs=" + ttl.toMillis() + " roundTripMs=" + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
+                    + "; use a longer --ttl");
         }
     }
 
@@ -195,7 +195,7 @@ public abstract class CallCommand implements Callable<Integer> {
      */
     protected static String requireName(final String name) {
         if (!ResourceName.isValid(name)) {
-            throw new CommandException(ExitCode.USAGE, "no such resource name: " + ResourceName.RULE);
+            throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
         }
         return name;
     }
@@ -212,7 +212,7 @@ public abstract class CallCommand implements Callable<Integer> {
             return Ticket.parse(ticket);
         } catch (final TicketException noTicket) {
             throw new CommandException(
-                    ExitCode.USAGE, noTicket.getMessage() + "; give the line that acquire printed, whole");
+                    ExitCode.USAGE, noTicket.getMessage() + "; pass the complete line that acquire printed");
         }
     }
 
@@ -227,7 +227,7 @@ public abstract class CallCommand implements Callable<Integer> {
         final String ticket = given != null ? given : terminal.environment().get(TICKET_VARIABLE);
         if (ticket == null) {
             throw new CommandException(
-                    ExitCode.USAGE, "no ticket: give one, or set " + TICKET_VARIABLE + "; acquire prints one");
+                    ExitCode.USAGE, "no ticket: pass the one that acquire printed, or set " + TICKET_VARIABLE);
         }
         return requireTicket(ticket);
     }
@@ -322,7 +322,7 @@ public abstract class CallCommand implements Callable<Integer> {
         final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
         final boolean isSignatureRequired = configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED);
         if (file.isEmpty() && isSignatureRequired) {
-            throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: give --credentials");
+            throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: pass --credentials");
         }
         if (file.isEmpty()) {
             return Login.NONE;
@@ -351,12 +351,12 @@ public abstract class CallCommand implements Callable<Integer> {
                 throw new CommandException(
                         ExitCode.NOT_REACHABLE,
                         "permission denied on the endpoints file: " + denial.get()
-                                + "; give this user read access, or name the system with --sequencer and --gateway");
+                                + "; give this user read access, or pass --sequencer and --gateway");
             }
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "no system runs in dir=" + options.directory(terminal)
-                            + "; start one with: fencegate up, or name a running one with --dir, --config or "
+                    "Fencegate is not running in dir=" + options.directory(terminal)
+                            + "; start it with: fencegate up, or select a running system with --dir, --config or "
                             + (side != Side.GATEWAY ? "--sequencer" : "--gateway (aeron:ipc also needs --aeron-dir)"));
         }
     }

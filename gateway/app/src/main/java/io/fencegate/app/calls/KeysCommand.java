@@ -20,29 +20,35 @@ import picocli.CommandLine.Parameters;
 /** {@code sequencer keys [add|retire FINGERPRINT]}: which keys of the seals are live. */
 @Command(
         name = "keys",
-        description =
-                "Tell which keys of the seals are live at the sequencer, the newest first; make one of the key file"
-                        + " live (add), or no longer (retire). A change is shown to be an operator's by the newest live"
-                        + " key, which the key file of this machine must have.",
+        description = {
+            "List, add or retire the live seal keys.",
+            "Keys are listed newest first. add activates a key from the key file;"
+                    + " retire deactivates a key. A change is authenticated with the newest live key,"
+                    + " which must be in this host's key file."
+        },
         footer = {
             "",
-            "Example, a new key in place of the old one, once every node has the file:",
+            "Example of a key rotation (copy the file to every node after the first step):",
             "  $ fencegate keygen --append seal.key",
             "  $ fencegate sequencer keys add 3b8f0c3a5d1e9f27",
             "  $ fencegate sequencer keys retire 9f1d2c4b5a697887",
             "",
-            "Exit codes: 0 told or done; 1 refused; 2 wrong usage, or a key that the file does not have; 3 the"
-                    + " sequencer was not reached."
+            "Exit codes: 0 success; 1 refused; 2 invalid usage, or the key is not in the key file;"
+                    + " 3 sequencer unreachable."
         })
 public final class KeysCommand extends CallCommand {
-    @Parameters(index = "0", paramLabel = "ACTION", arity = "0..1", description = "add or retire; neither: only tell.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            arity = "0..1",
+            description = "add or retire. Omit to list the keys.")
     private Action action;
 
     @Parameters(
             index = "1",
             paramLabel = "FINGERPRINT",
             arity = "0..1",
-            description = "Of the key, as keygen tells it.")
+            description = "Key fingerprint, as printed by keygen.")
     private String key;
 
     private long fingerprint;
@@ -62,8 +68,7 @@ public final class KeysCommand extends CallCommand {
             return;
         }
         if (key == null) {
-            throw new CommandException(
-                    ExitCode.USAGE, "which key? give its fingerprint; see: fencegate sequencer keys --help");
+            throw new CommandException(ExitCode.USAGE, "missing key fingerprint; see: fencegate sequencer keys --help");
         }
         fingerprint = Shapes.parseFingerprint(key);
     }
@@ -88,8 +93,8 @@ public final class KeysCommand extends CallCommand {
         if (live.fingerprints().isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the sequencer runs without a key; give each node the same key file (seal.key.file), and start"
-                            + " them again: the first key is the newest of the leader's file");
+                    "the sequencer has no seal key; set seal.key.file to the same key file on every node"
+                            + " and restart them: the newest key in the leader's file becomes live");
         }
         final List<SealKey> own = keyFile().all();
         final SealKey newest = find(own, live.fingerprints().get(0));
@@ -107,8 +112,8 @@ public final class KeysCommand extends CallCommand {
                 .findFirst()
                 .orElseThrow(() -> new CommandException(
                         ExitCode.USAGE,
-                        "the key file of this machine does not have that key: fingerprint=" + Shapes.fingerprint(wanted)
-                                + "; copy it from a node (seal.key.file)"));
+                        "the local key file does not have that key: fingerprint=" + Shapes.fingerprint(wanted)
+                                + "; copy the file (seal.key.file) from a sequencer node"));
     }
 
     private void tell(final LiveKeys live) {
@@ -126,13 +131,13 @@ public final class KeysCommand extends CallCommand {
 
     private static String sentence(final LeaseVerdict verdict) {
         final String meaning = switch (verdict) {
-            case BAD_KEY_SEAL -> "the change was not made with the newest live key";
-            case KEYS_CHANGED -> "somebody else changed the keys meanwhile; look at them, and repeat";
-            case KEY_LIVE -> "this key is live already";
+            case BAD_KEY_SEAL -> "the change was not authenticated with the newest live key";
+            case KEYS_CHANGED -> "the keys changed concurrently; list them and retry";
+            case KEY_LIVE -> "this key is already live";
             case KEY_NOT_LIVE -> "this key is not live";
             case TOO_MANY_KEYS -> "two keys are live; retire one of them first";
             case LAST_KEY -> "this is the only live key; add another one first";
-            default -> "the sequencer refused";
+            default -> "the sequencer refused the request";
         };
         return verdict + ": " + meaning;
     }

@@ -12,19 +12,23 @@ import picocli.CommandLine.Parameters;
 /** {@code leases [PREFIX]}: who holds what. */
 @Command(
         name = "leases",
-        description = "List the live leases: who holds what, and how many wait for it.",
+        description = "List current leases with their holders and waiter counts.",
         footer = {
             "",
             "Example:",
             "  $ fencegate leases orders",
             "  $ fencegate leases orders/ --json",
             "",
-            "Exit codes: 0 listed; 1 refused; 2 wrong usage; 3 the sequencer was not reached."
+            "Exit codes: 0 success; 1 refused; 2 invalid usage; 3 sequencer unreachable."
         })
 public final class LeasesCommand extends CallCommand {
     private static final String ROW = "%-32s  %-16s  %-28s  %11s  %7s";
 
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "", description = "Only names that begin so.")
+    @Parameters(
+            paramLabel = "PREFIX",
+            arity = "0..1",
+            defaultValue = "",
+            description = "Include only resources whose names start with PREFIX.")
     private String prefix;
 
     /**

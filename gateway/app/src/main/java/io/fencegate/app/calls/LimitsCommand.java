@@ -18,17 +18,20 @@ import picocli.CommandLine.Parameters;
 /** {@code sequencer limits [set NAME=VALUE…]}: how much there may be of everything. */
 @Command(
         name = "limits",
-        description = "Tell the limits of the sequencer's lease table, and how often they changed; or set some of them,"
-                + " at once on all nodes. A limit that falls below what is there ends nothing that lives: it only"
-                + " refuses what is new. A higher limit takes memory on every node once it is used.",
+        description = {
+            "Show or change the limits of the lease table.",
+            "A change applies to all nodes at once and increments the revision."
+                    + " Lowering a limit below current usage refuses new requests but ends nothing."
+                    + " A higher limit takes more memory on every node as it is used."
+        },
         footer = {
             "",
             "Examples:",
             "  $ fencegate sequencer limits",
             "  $ fencegate sequencer limits set leases=200000 clients=40000",
             "",
-            "Exit codes: 0 told or done; 1 refused, as when the caller is no operator, or somebody changed the"
-                    + " limits meanwhile; 2 wrong usage, or a value out of range; 3 the sequencer was not reached."
+            "Exit codes: 0 success; 1 refused (for example, the caller is not an operator, or the limits"
+                    + " changed concurrently); 2 invalid usage, or a value out of range; 3 sequencer unreachable."
         })
 public final class LimitsCommand extends CallCommand {
     private static final String SET = "set";
@@ -36,7 +39,7 @@ public final class LimitsCommand extends CallCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "WORD",
-            description = "set, and NAME=VALUE for each limit that shall change; nothing: only tell.")
+            description = "set, followed by NAME=VALUE for each limit to change. Omit to show the limits.")
     private String[] words = {};
 
     private final Map<LeaseLimit, Long> wanted = new EnumMap<>(LeaseLimit.class);
@@ -56,12 +59,12 @@ public final class LimitsCommand extends CallCommand {
             return;
         }
         if (!words[0].equals(SET) || words.length == 1) {
-            throw new CommandException(ExitCode.USAGE, "say set, and what, as: set leases=200000");
+            throw new CommandException(ExitCode.USAGE, "expected set and NAME=VALUE, for example: set leases=200000");
         }
         for (final String word : List.of(words).subList(1, words.length)) {
             final String[] sides = word.split("=", 2);
             if (wanted.put(limit(sides[0]), value(word, sides)) != null) {
-                throw new CommandException(ExitCode.USAGE, "said twice: " + sides[0]);
+                throw new CommandException(ExitCode.USAGE, "limit given twice: " + sides[0]);
             }
         }
     }
@@ -101,7 +104,7 @@ public final class LimitsCommand extends CallCommand {
                 .findFirst()
                 .orElseThrow(() -> new CommandException(
                         ExitCode.USAGE,
-                        "no such limit: " + label + "; choose of "
+                        "no such limit: " + label + "; choose one of "
                                 + Arrays.stream(LeaseLimit.values())
                                         .map(LeaseLimit::label)
                                         .collect(Collectors.joining(", "))));
@@ -111,7 +114,8 @@ public final class LimitsCommand extends CallCommand {
         try {
             return Long.parseLong(sides[sides.length - 1]);
         } catch (final NumberFormatException noNumber) {
-            throw new CommandException(ExitCode.USAGE, "no whole number: " + word + "; say it as leases=200000");
+            throw new CommandException(
+                    ExitCode.USAGE, "not a whole number: " + word + "; expected NAME=VALUE, for example leases=200000");
         }
     }
 }

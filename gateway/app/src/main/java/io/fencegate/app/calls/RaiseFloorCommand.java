@@ -12,25 +12,26 @@ import picocli.CommandLine.Parameters;
 /** {@code raise-floor TOKEN}: lets the sequencer issue tokens above one only from now on. */
 @Command(
         name = "raise-floor",
-        description =
-                "Tell a sequencer that was built anew which token its gateways have seen: every token from now on is"
-                        + " above it. With a key this is not needed, because the gateways' refusals prove it; without one only"
-                        + " an operator can tell.",
+        description = {
+            "Make the sequencer issue only tokens above a given token.",
+            "Use this after rebuilding a sequencer that has no seal key."
+                    + " With a seal key, clients raise the token floor themselves, using the proof in the"
+                    + " gateway's refusal."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate raise-floor 7696581394437",
             "  FLOOR_RAISED above token=7696581394437 (7/5) termOffset=65536",
             "",
-            "Exit codes: 0 every token from now on is above it, whether the floor was raised or stood there already"
-                    + " (FLOOR_KEPT); 1 refused, as when no higher token is left; 2 wrong usage; 3 the sequencer was"
-                    + " not reached."
+            "Exit codes: 0 all future tokens are higher (FLOOR_RAISED or FLOOR_KEPT);"
+                    + " 1 refused (for example, no higher token is left); 2 invalid usage; 3 sequencer unreachable."
         })
 public final class RaiseFloorCommand extends CallCommand {
     @Parameters(
             paramLabel = "TOKEN",
-            description = "The highest token that a gateway has seen, as a refusal or audit tells it: 7696581394437 or"
-                    + " 7/5.")
+            description = "Highest token that any gateway has seen, from a refusal or from audit:"
+                    + " a number (7696581394437) or term/serial (7/5).")
     private String given;
 
     private long token;

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "read",
         description = {
-            "Print the payload of the last accepted record of a resource; with --all or --from of every record, the "
-                    + "oldest first; with --follow also of those that are written from now on, until Ctrl-C.",
+            "Print the last record of a resource, or its history.",
+            "Prints one payload per line. With --all or --from, the oldest record comes first.",
         },
         footer = {
             "",
@@ -42,8 +42,8 @@ import picocli.CommandLine.Parameters;
             "  one",
             "  two",
             "",
-            "Exit codes: 0 printed; 1 NO_RECORD or UNKNOWN_RESOURCE, as nothing was ever written, or TRIMMED, as retention "
-                    + "removed what was asked for; 2 wrong usage; 3 the gateway was not reached."
+            "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (never written)"
+                    + " or TRIMMED (removed by retention); 2 invalid usage; 3 gateway unreachable."
         })
 public final class ReadCommand extends CallCommand {
     private static final int POLL_LIMIT = 64;
@@ -53,22 +53,22 @@ public final class ReadCommand extends CallCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the resource.")
     private String name;
 
-    @Option(names = "--all", description = "Print every record that is kept.")
+    @Option(names = "--all", description = "Print every retained record.")
     private boolean all;
 
     @Option(
             names = "--from",
             paramLabel = "PLACE",
-            description =
-                    "Print every record from this place on: a POSITION of the journal, or a write's TOKEN:SEQUENCE.")
+            description = "Print every record starting at PLACE: a journal POSITION, or a write's" + " TOKEN:SEQUENCE.")
     private String from;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with what is written later; alone it begins with the last record.")
+            description = "Keep printing new records until Ctrl-C. Starts with the last record unless --all or"
+                    + " --from is given.")
     private boolean follow;
 
-    @Option(names = "--raw", description = "Print the payload's bytes and nothing behind them.")
+    @Option(names = "--raw", description = "Print payloads without a trailing newline.")
     private boolean raw;
 
     private ReplayRange range;
@@ -104,8 +104,8 @@ public final class ReadCommand extends CallCommand {
         } catch (final NumberFormatException noNumber) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "no such place: --from " + from
-                            + "; give a position of 1 or more, like 120, or a write, like 7/5:1");
+                    "invalid starting point: --from " + from
+                            + "; expected a position of 1 or more, like 120, or TOKEN:SEQUENCE, like 7/5:1");
         }
     }
 
@@ -150,7 +150,7 @@ public final class ReadCommand extends CallCommand {
                     isWaiting = false;
                     hasBegun = true;
                 } else if (!replay.isBegun() && !isWaiting) {
-                    waiting = Progress.begin(terminal(), "the gateway is not reached; trying again");
+                    waiting = Progress.begin(terminal(), "the gateway is unreachable; retrying");
                     isWaiting = true;
                 }
                 if (!hasBegun && deadlineNs - System.nanoTime() < 0) {

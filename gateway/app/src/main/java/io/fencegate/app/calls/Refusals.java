@@ -51,9 +51,10 @@ final class Refusals {
             return new CommandException(
                     ExitCode.NOT_REACHABLE,
                     (unanswered.sequenceLast() > unanswered.sequence()
-                                    ? "writes were sent and never answered, so some or all may have been accepted: "
-                                    : "a write was sent and never answered, so it was accepted or not: ")
-                            + facts(unanswered) + "; fencegate read tells the last accepted record",
+                                    ? "writes were sent but got no response, so some or all may have"
+                                            + " been accepted: "
+                                    : "a write was sent but got no response, so it may have" + " been accepted: ")
+                            + facts(unanswered) + "; fencegate read shows the last accepted record",
                     new JsonObject()
                             .put("inDoubt", true)
                             .put("sequence", unanswered.sequence())
@@ -63,14 +64,13 @@ final class Refusals {
             return unreachable(facts(failure), directory);
         }
         if (failure instanceof AcknowledgedWritesLostException) {
-            return violation(
-                    "acknowledgedWritesLost", failure, "the gateway has forgotten writes that it acknowledged");
+            return violation("acknowledgedWritesLost", failure, "the gateway has lost acknowledged writes");
         }
         if (failure instanceof ForeignWritesException) {
-            return violation("foreignWrites", failure, "somebody else wrote with this ticket");
+            return violation("foreignWrites", failure, "another writer used this ticket");
         }
         if (failure instanceof GatewayWentBackException) {
-            return violation("gatewayWentBack", failure, "the gateway is not the one that acknowledged earlier writes");
+            return violation("gatewayWentBack", failure, "the gateway's journal was replaced or rolled back");
         }
         return new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
     }
@@ -79,9 +79,9 @@ final class Refusals {
     static CommandException unreachable(final String facts, final Path directory) {
         final String advice = facts.contains(". ")
                 ? ""
-                : "; is the system of dir=" + directory
-                        + " running (start it with: fencegate up), and do host and port belong to it?";
-        return new CommandException(ExitCode.NOT_REACHABLE, "no answer: " + facts + advice);
+                : "; check the host and port, and that Fencegate is running (for dir=" + directory
+                        + ", start it with: fencegate up)";
+        return new CommandException(ExitCode.NOT_REACHABLE, "no response: " + facts + advice);
     }
 
     private static CommandException staleToken(final StaleTokenException stale) {
@@ -89,17 +89,13 @@ final class Refusals {
                 ExitCode.REFUSED,
                 "STALE_TOKEN: token " + Shapes.token(stale.ourToken()) + " of resource=" + stale.resource()
                         + (stale.fenceClientId() == 0
-                                ? " is below the floor " + Shapes.token(stale.fenceToken())
-                                        + " of a gateway that had forgotten its fences"
-                                : " is fenced by token " + Shapes.token(stale.fenceToken())
-                                        + " of clientId=" + Shapes.clientId(stale.fenceClientId())
-                                        + ": another grant was opened since")
-                        + ", and this write was not done; "
-                        + (isUnproven(stale)
-                                ? "the lease is still the ticket's, but the sequencer, which has forgotten this token,"
-                                        + " does not believe the gateway without a key: an operator tells it, with"
-                                        + " fencegate raise-floor " + stale.fenceToken()
-                                : "acquire a new lease to write"),
+                                ? " is below the gateway's token floor " + Shapes.token(stale.fenceToken())
+                                        + ", which was set with --floor"
+                                : " is fenced by token " + Shapes.token(stale.fenceToken()) + " of clientId="
+                                        + Shapes.clientId(stale.fenceClientId())
+                                        + ": the resource was opened with a higher token")
+                        + ", so the write was refused; "
+                        + (isUnproven(stale) ? unprovenAdvice(stale) : "acquire a new lease to write"),
                 Shapes.putToken(
                                 new JsonObject()
                                         .put("verdict", Verdict.STALE_TOKEN.name())
@@ -107,6 +103,16 @@ final class Refusals {
                                 stale.ourToken())
                         .putExact("fenceToken", stale.fenceToken())
                         .put("fenceClientId", Shapes.clientId(stale.fenceClientId())));
+    }
+
+    /** A token floor usually comes from a restored gateway, whose sequencer already issues higher tokens. */
+    private static String unprovenAdvice(final StaleTokenException stale) {
+        final String raiseFloor = "have an operator run fencegate raise-floor " + stale.fenceToken();
+        if (stale.fenceClientId() == 0) {
+            return "release the lease and acquire it again; if the new token is also below the floor, " + raiseFloor;
+        }
+        return "the ticket still holds the lease, so the sequencer may have been rebuilt, and it has no seal key"
+                + " that verifies the gateway's proof: " + raiseFloor + ", then release the lease and acquire it again";
     }
 
     /** Whether the lease would have been healed, had the sequencer believed the gateway. */
@@ -133,21 +139,23 @@ final class Refusals {
     private static String sentence(final Verdict verdict) {
         final String meaning = switch (verdict) {
             case BAD_SEAL ->
-                "the ticket was not sealed with the key of this gateway: it is of another system, or was altered;"
-                        + " acquire a new lease here";
+                "the ticket's seal matches none of the gateway's keys:"
+                        + " the ticket was altered, comes from another system or uses a retired key;"
+                        + " acquire a new lease";
             case NOT_OWNER -> "another session or client owns the resource; acquire a new lease";
             case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource";
-            case TABLE_FULL -> "the gateway has no room for another resource; raise fences.capacity";
-            case STORAGE_FULL -> "the journal has no space left; free some, and repeat";
-            case TOO_LARGE -> "the payload is longer than the gateway takes; split it";
+            case TABLE_FULL -> "the gateway's fence table is full; raise fences.capacity or fences.names.length";
+            case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
+            case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";
-            case LOGIN_REQUIRED -> "the gateway lets nobody in who does not log in; name a file with --credentials";
-            case WRONG_CREDENTIALS ->
-                "the gateway knows nobody of that name with that secret; give the right file with --credentials";
-            case NOT_ALLOWED -> "the principal that asks may not use this name at the gateway";
-            case RECOVERING -> "the gateway is still recovering its journal; repeat later";
-            case OVERLOADED, SESSION_LIMIT -> "the gateway serves as many as it may; repeat later";
-            default -> "the gateway refused";
+            case LOGIN_REQUIRED -> "the gateway requires a login; pass --credentials";
+            case WRONG_CREDENTIALS -> "the gateway login failed; check the name and secret in the --credentials file";
+            case NOT_ALLOWED ->
+                "this principal may not use this resource at the gateway;"
+                        + " check its prefix in gateway.credentials.file";
+            case RECOVERING -> "the gateway is still recovering its journal; retry later";
+            case OVERLOADED, SESSION_LIMIT -> "the gateway is at capacity; retry later";
+            default -> "the gateway refused the request";
         };
         return verdict + ": " + meaning;
     }
@@ -162,7 +170,7 @@ final class Refusals {
             putHolder(details, lost.currentHolder());
             meaning = refused.verdict() + ": " + ended(lost.end());
             more = (lost.currentToken() == 0 ? "; nobody holds it now" : "; another client holds it now")
-                    + ", acquire a new lease to go on";
+                    + "; acquire a new lease to continue";
         }
         if (refused instanceof DeniedException denied) {
             details.put("remainingMs", denied.remainingMs());
@@ -177,10 +185,9 @@ final class Refusals {
 
     private static CommandException loginRefused(final LoginRefusedException refused) {
         final String meaning = switch (refused.refusal()) {
-            case WRONG_CREDENTIALS ->
-                "the sequencer knows nobody of that name with that secret; give the right file with --credentials";
-            case LOGIN_REQUIRED -> "the sequencer lets nobody in who does not log in; name a file with --credentials";
-            case SESSION_LIMIT -> "the sequencer has as many sessions open as it may; repeat later";
+            case WRONG_CREDENTIALS -> "the sequencer login failed; check the name and secret in the --credentials file";
+            case LOGIN_REQUIRED -> "the sequencer requires a login; pass --credentials";
+            case SESSION_LIMIT -> "the sequencer has reached its session limit; retry later";
         };
         final JsonObject details =
                 new JsonObject().put("verdict", refused.refusal().name());
@@ -199,39 +206,42 @@ final class Refusals {
 
     private static String ended(final LeaseEnd end) {
         return switch (end) {
-            case UNKNOWN -> "this sequencer knows no such lease: it ended long ago, or its ticket is of another system";
-            case EXPIRED -> "the lease ended because its time was over";
-            case RELEASED -> "the lease ended because its holder released it";
-            case REVOKED -> "the lease ended because an operator revoked it";
+            case UNKNOWN ->
+                "the sequencer does not know this lease: it ended long ago, or the ticket comes"
+                        + " from another system";
+            case EXPIRED -> "the lease expired";
+            case RELEASED -> "the lease was released by its holder";
+            case REVOKED -> "the lease was revoked by an operator";
         };
     }
 
     /** What the library states, without its full stop. */
     private static String facts(final FencegateException failure) {
-        return failure.getMessage().replaceFirst("\\.$", "");
+        return failure.details().replaceFirst("\\.$", "");
     }
 
     private static String sentence(final LeaseVerdict verdict) {
         final String meaning = switch (verdict) {
-            case DENIED -> "somebody else holds the lease";
-            case WAIT_TIMED_OUT -> "somebody else held the lease for as long as this command waited";
+            case DENIED -> "another client holds the lease";
+            case WAIT_TIMED_OUT -> "another client still held the lease when the wait timed out";
             case LEASE_LOST -> "nobody holds the lease";
-            case WAIT_CANCELLED -> "the wait for the lease was given up";
+            case WAIT_CANCELLED -> "the wait for the lease was cancelled";
             case TTL_OUT_OF_RANGE -> "the time to live is outside 50ms to 24h";
-            case TOKENS_EXHAUSTED -> "no token is left";
-            case BAD_SEAL -> "the sequencer does not believe the gateway's proof";
-            case MALFORMED -> "the sequencer does not know this command; its nodes may be older than this program";
+            case TOKENS_EXHAUSTED -> "the sequencer has run out of tokens";
+            case BAD_SEAL -> "the sequencer cannot verify the gateway's proof";
+            case MALFORMED ->
+                "the sequencer does not recognise this command;" + " its nodes may be older than this program";
             case TOO_MANY_LEASES, TOO_MANY_WAITERS, TOO_MANY_WAITERS_FOR_RESOURCE, TOO_MANY_CLIENTS, TOO_MANY_WATCHES ->
-                "the sequencer serves as many as it may; repeat later, or let an operator raise the limit with:"
-                        + " sequencer limits";
-            case LIMITS_CHANGED -> "somebody changed the limits meanwhile; look at them and repeat";
-            case LIMIT_OUT_OF_RANGE -> "the sequencer does not take such a limit";
+                "the sequencer has reached a limit; retry later, or raise it with:" + " fencegate sequencer limits";
+            case LIMITS_CHANGED -> "the limits changed concurrently; list them and retry";
+            case LIMIT_OUT_OF_RANGE -> "the limit is out of range";
             case NOT_ALLOWED ->
-                "the principal that asks may not do this; an operator gives rights with: sequencer access";
-            case ACCESS_CHANGED -> "somebody changed the rules meanwhile; look at them and repeat";
-            case LAST_OPERATOR -> "no operator would be left";
-            case TOO_MANY_RULES -> "as many rules stand as may";
-            default -> "the sequencer refused";
+                "this principal lacks the required right; an operator can grant it with:"
+                        + " fencegate sequencer access";
+            case ACCESS_CHANGED -> "the access rules changed concurrently; list them and retry";
+            case LAST_OPERATOR -> "the change would remove the last operator; add another one first";
+            case TOO_MANY_RULES -> "the maximum number of access rules is reached; remove one first";
+            default -> "the sequencer refused the request";
         };
         return verdict + ": " + meaning;
     }
@@ -239,8 +249,8 @@ final class Refusals {
     private static CommandException inDoubt(final InDoubtException doubt) {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "in doubt: writes never got their own answer, and a later attempt was refused: " + facts(doubt)
-                        + "; only the journal knows whether they were accepted: see fencegate audit",
+                "in doubt: writes got no response, and a retry was refused: " + facts(doubt)
+                        + "; check whether they were accepted with: fencegate audit",
                 Shapes.putToken(
                                 new JsonObject()
                                         .put("inDoubt", true)

@@ -13,21 +13,21 @@ import picocli.CommandLine.Parameters;
 /** {@code release TICKET}: ends a lease. */
 @Command(
         name = "release",
-        description = "End the lease of a ticket.",
+        description = "Release a lease.",
         footer = {
             "",
             "Example:",
             "  $ fencegate release \"$T\"",
             "  RELEASED resource=orders token=1 (0/1)",
             "",
-            "Exit codes: 0 released; 1 LEASE_LOST, with how it ended; 2 wrong usage, or no whole ticket; "
-                    + "3 the sequencer was not reached."
+            "Exit codes: 0 success; 1 refused, for example LEASE_LOST (the lease had already ended);"
+                    + " 2 invalid usage or ticket; 3 sequencer unreachable."
         })
 public final class ReleaseCommand extends CallCommand {
     @Parameters(
             paramLabel = "TICKET",
             arity = "0..1",
-            description = "The line that acquire printed. Default: $FENCEGATE_TICKET.")
+            description = "Ticket printed by acquire. Default: $FENCEGATE_TICKET.")
     private String ticket;
 
     private Grant grant;

@@ -15,23 +15,23 @@ import picocli.CommandLine.Parameters;
 /** {@code renew TICKET}: prolongs a lease. */
 @Command(
         name = "renew",
-        description = "Prolong the lease of a ticket, and print its ticket again.",
+        description = "Extend a lease and print its ticket.",
         footer = {
             "",
             "Example:",
             "  $ T=$(fencegate renew \"$T\" --ttl 1m)",
             "",
-            "Exit codes: 0 renewed; 1 LEASE_LOST, with how it ended; 2 wrong usage, or no whole ticket; "
-                    + "3 the sequencer was not reached."
+            "Exit codes: 0 success; 1 refused, for example LEASE_LOST (the lease had already ended);"
+                    + " 2 invalid usage or ticket; 3 sequencer unreachable."
         })
 public final class RenewCommand extends CallCommand {
     @Parameters(
             paramLabel = "TICKET",
             arity = "0..1",
-            description = "The line that acquire printed. Default: $FENCEGATE_TICKET.")
+            description = "Ticket printed by acquire. Default: $FENCEGATE_TICKET.")
     private String ticket;
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "New time to live; that of the ticket by default.")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "New time to live, 50ms to 24h. Default: the ticket's.")
     private String ttl;
 
     private Grant grant;

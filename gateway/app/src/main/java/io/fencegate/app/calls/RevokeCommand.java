@@ -17,19 +17,22 @@ import picocli.CommandLine.Parameters;
 /** {@code revoke NAME}: ends a lease whoever holds it, and fences its holder. */
 @Command(
         name = "revoke",
-        description = "End the lease of a resource, whoever holds it, and fence the holder at once: the sequencer hands"
-                + " out a fresh token, and this command opens the resource at its gateway with it. Who waits for the"
-                + " lease is granted it next.",
+        description = {
+            "End any client's lease and fence its holder.",
+            "The sequencer ends the lease and issues a new token."
+                    + " This command opens the resource at the gateway with that token, which fences the old"
+                    + " holder immediately. The first waiter gets the lease next."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate revoke orders",
             "  REVOKED resource=orders token=1 (0/1) clientId=60259f1227e82f3a",
-            "  FENCED resource=orders by token=2 (0/2): no older token is accepted any more",
+            "  FENCED resource=orders by token=2 (0/2): older tokens are now refused",
             "",
-            "Exit codes: 0 revoked, and fenced where a gateway is known; 1 refused, as when nobody holds "
-                    + "the lease; 2 wrong usage; 3 the sequencer was not reached, or the lease was revoked and the "
-                    + "gateway not reached."
+            "Exit codes: 0 revoked, and fenced if a gateway is configured;"
+                    + " 1 refused (for example, the lease is not held); 2 invalid usage;"
+                    + " 3 sequencer unreachable, or lease revoked but gateway unreachable."
         })
 public final class RevokeCommand extends CallCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the resource.")
@@ -66,11 +69,11 @@ public final class RevokeCommand extends CallCommand {
             print(
                     json.put("fenced", true).putExact("fenceToken", fencedBy),
                     revoked + System.lineSeparator() + "FENCED resource=" + name + " by token=" + Shapes.token(fencedBy)
-                            + ": no older token is accepted any more");
+                            + ": older tokens are now refused");
         } else {
             terminal()
-                    .say("the gateway was not told, because none is known here (client.gateway.channel): the old holder"
-                            + " can write until a newer grant is opened" + fenceYourself(revocation));
+                    .say("the old holder was not fenced, because client.gateway.channel is not set:"
+                            + " it can write until a newer grant is opened" + fenceYourself(revocation));
             print(json.put("fenced", false), revoked);
         }
         return ExitCode.DONE.code();
@@ -88,7 +91,7 @@ public final class RevokeCommand extends CallCommand {
             throw new CommandException(
                     failure instanceof RefusedException ? ExitCode.REFUSED : ExitCode.NOT_REACHABLE,
                     "revoked at the sequencer, but not fenced at the gateway: resource=" + name + " reason="
-                            + failure.getMessage() + "; the old holder can write until a newer grant is opened"
+                            + failure.details() + "; the old holder can write until a newer grant is opened"
                             + fenceYourself(revocation),
                     new JsonObject()
                             .put("verdict", "REVOKED")

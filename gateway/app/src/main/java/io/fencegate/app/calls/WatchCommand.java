@@ -26,9 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = {
-            "Print what happens to leases, an event a line, until Ctrl-C.",
-            "A line GAP tells that events may have been missed: the connection was lost, or this command "
-                    + "was too slow; leases tells what holds now."
+            "Print lease events as they happen.",
+            "Prints one event per line until Ctrl-C. A GAP line means that events may have been missed"
+                    + " because the connection was lost or this command fell behind;"
+                    + " run leases to see the current state."
         },
         footer = {
             "",
@@ -37,13 +38,17 @@ import picocli.CommandLine.Parameters;
             "  WATCHING revision=12",
             "  2026-01-31T09:30:00.125Z  RELEASED  orders/shard-7  token=7 (0/7) ...",
             "",
-            "Exit codes: 0 ended by Ctrl-C, SIGTERM, or because nobody reads its output any more; 1 "
-                    + "refused; 2 wrong usage; 3 the sequencer was never reached."
+            "Exit codes: 0 stopped by Ctrl-C, SIGTERM or closed output; 1 refused; 2 invalid usage;"
+                    + " 3 sequencer unreachable at start-up."
         })
 public final class WatchCommand extends CallCommand implements WatchListener {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "", description = "Only names that begin so.")
+    @Parameters(
+            paramLabel = "PREFIX",
+            arity = "0..1",
+            defaultValue = "",
+            description = "Include only resources whose names start with PREFIX.")
     private String prefix;
 
     private Progress interruption;
@@ -126,7 +131,7 @@ public final class WatchCommand extends CallCommand implements WatchListener {
                 new JsonObject().put("kind", "GAP"),
                 terminal().screen().out(Paint.YELLOW, "GAP") + " events may have been missed; see: fencegate leases");
         if (interruption == null) {
-            interruption = Progress.begin(terminal(), "the sequencer is not reached; trying again");
+            interruption = Progress.begin(terminal(), "the sequencer is unreachable; retrying");
         }
     }
 

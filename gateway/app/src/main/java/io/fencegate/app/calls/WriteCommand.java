@@ -22,11 +22,17 @@ import picocli.CommandLine.Parameters;
 /** {@code write NAME}: writes records under a ticket. */
 @Command(
         name = "write",
-        description = "Open a resource with a ticket and write to it: one record per line of standard input, or one"
-                + " per --file, of at most 64 KiB. Lines are pipelined, and receipts are printed in order; writing"
-                + " continues if the output is closed. A repeated call with the same ticket continues after its last"
-                + " accepted record. If the sequencer was rebuilt and the lease is still the ticket's, the lease is"
-                + " acquired again and the new ticket is printed.",
+        description = {
+            "Write records to a resource, using a ticket.",
+            "Writes one record per line of standard input, or one per --file, of at most 64 KiB."
+                    + " Lines are pipelined and receipts are printed in order;"
+                    + " writing continues if the output is closed. Another call with the same ticket continues"
+                    + " after its last accepted record.",
+            "",
+            "If the gateway refuses the token although the ticket still holds the lease (after a gateway"
+                    + " restore or a sequencer rebuild), the lease is released and acquired again, and the new"
+                    + " ticket is printed on standard error."
+        },
         footer = {
             "",
             "Example:",
@@ -34,19 +40,19 @@ import picocli.CommandLine.Parameters;
             "  ACCEPTED resource=orders token=1 (0/1) sequence=1 generation=1 position=3",
             "  ACCEPTED resource=orders token=1 (0/1) sequence=2 generation=1 position=4",
             "",
-            "Exit codes: 0 all written; 1 refused, as STALE_TOKEN (another grant was opened since) or "
-                    + "BAD_SEAL; 2 wrong usage, or no whole ticket; 3 the gateway was not reached, or a write is "
-                    + "in doubt; 4 the gateway has forgotten writes."
+            "Exit codes: 0 all records written; 1 refused, for example STALE_TOKEN or BAD_SEAL;"
+                    + " 2 invalid usage or ticket; 3 gateway unreachable, or a write is in doubt;"
+                    + " 4 the gateway lost acknowledged writes, or another writer used the ticket."
         })
 public final class WriteCommand extends CallCommand {
 
-    @Parameters(paramLabel = "NAME", description = "Name of the resource: that of the ticket.")
+    @Parameters(paramLabel = "NAME", description = "Name of the resource; must match the ticket.")
     private String name;
 
     @Option(
             names = "--ticket",
             paramLabel = "TICKET",
-            description = "The line that acquire printed." + " Default: $FENCEGATE_TICKET.")
+            description = "Ticket printed by acquire. Default: $FENCEGATE_TICKET.")
     private String ticket;
 
     @Option(
@@ -81,7 +87,7 @@ public final class WriteCommand extends CallCommand {
         }
         for (final Path file : files) {
             if (!Files.isReadable(file) || Files.isDirectory(file)) {
-                throw new CommandException(ExitCode.USAGE, "there is no such file to read: --file " + file);
+                throw new CommandException(ExitCode.USAGE, "not a readable file: --file " + file);
             }
         }
     }
@@ -125,8 +131,9 @@ public final class WriteCommand extends CallCommand {
         grant = opened;
         final String ticket = Ticket.format(opened);
         terminal()
-                .say("the sequencer was built anew and had forgotten its tokens; the lease was released and acquired"
-                        + " again, and goes on under another ticket: " + ticket);
+                .say("the gateway no longer accepts the ticket's token, as happens after a gateway"
+                        + " restore (--floor) or a sequencer rebuild;"
+                        + " the lease was released and acquired again; use the new ticket: " + ticket);
         print(
                 Shapes.putToken(new JsonObject().put("healed", true).put("resource", name), opened.token())
                         .put("ticket", ticket),
@@ -161,9 +168,8 @@ public final class WriteCommand extends CallCommand {
     private CommandException tooLarge(final String what) {
         return new CommandException(
                 ExitCode.REFUSED,
-                "TOO_LARGE: a record is longer than the gateway takes: resource=" + name + " " + what
-                        + " payloadLengthMax=" + payloadLengthMax
-                        + "; what was printed before this line is written, split the rest",
+                "TOO_LARGE: a record exceeds the gateway's limit: resource=" + name + " " + what + " payloadLengthMax="
+                        + payloadLengthMax + "; earlier records were written; split this one and send the rest again",
                 Shapes.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token())
                         .put("payloadLengthMax", payloadLengthMax));
     }

@@ -27,29 +27,26 @@ public final class ConfigurationOptions {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Folder of the running system: journal, logs, endpoints file."
+            description = "Data directory, which holds the journal, the sequencer's logs and the endpoints file."
                     + " Default: $XDG_STATE_HOME/fencegate, else ~/.local/state/fencegate.")
     private Path directory;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "A properties file with settings.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Read settings from this properties file.")
     private Path file;
 
     @Option(
             names = "--set",
             paramLabel = "NAME=VALUE",
-            description = "One setting; may be repeated. --print-config shows the names.")
+            description = "Override a setting; may be repeated. --print-config lists the names.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Settings for a kind of machine: laptop, pinned or server."
-                    + " Default: $FENCEGATE_PROFILE, else laptop.")
+            description = "Tuning profile: laptop, pinned or server. Default: $FENCEGATE_PROFILE, else laptop.")
     private String profile;
 
-    @Option(
-            names = "--print-config",
-            description = "Print every setting with its value and its origin, and do nothing else.")
+    @Option(names = "--print-config", description = "Print every setting with its value and origin, then exit.")
     private boolean printOnly;
 
     /**
@@ -93,7 +90,7 @@ public final class ConfigurationOptions {
         sources.addAll(endpoints);
         if (file != null) {
             if (!Files.exists(file)) {
-                throw new ConfigurationException("there is no such file: --config " + file);
+                throw new ConfigurationException("no such file: --config " + file);
             }
             sources.add(Source.file(file));
         }
@@ -180,8 +177,8 @@ public final class ConfigurationOptions {
                 terminal.print(String.format("%-44s # %s; %s", line, origin, setting.help()));
             }
         }
-        terminal.say("left to Aeron: " + (configuration.settings().size() - shown.size())
-                + " settings of its own, whose names begin with aeron.");
+        terminal.say("not shown: " + (configuration.settings().size() - shown.size())
+                + " aeron.* settings that are not set");
     }
 
     /**

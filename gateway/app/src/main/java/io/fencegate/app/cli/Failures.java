@@ -79,7 +79,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         }
         return report(
                 ExitCode.IMPOSSIBLE,
-                "stopped by what should not happen: " + describe(failure) + at(failure)
+                "internal error: " + describe(failure) + at(failure)
                         + "; please report it with the command that you ran",
                 null,
                 json);

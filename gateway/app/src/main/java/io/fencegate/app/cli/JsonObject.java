@@ -58,7 +58,7 @@ public final class JsonObject {
      */
     public JsonObject put(final String name, final double value) {
         if (!Double.isFinite(value)) {
-            throw new IllegalArgumentException("JSON has no such number: " + name + "=" + value);
+            throw new IllegalArgumentException("not a valid JSON number: " + name + "=" + value);
         }
         fields.put(name, value);
         return this;

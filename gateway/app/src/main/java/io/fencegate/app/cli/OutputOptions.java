@@ -6,16 +6,15 @@ import picocli.CommandLine.Option;
  * The options of every command.
  */
 public final class OutputOptions {
-    @Option(
-            names = "--json",
-            description = "Print one JSON object a line, with the words of the documentation in lowerCamelCase.")
+    @Option(names = "--json", description = "Print results as JSON, one object per line.")
     private boolean json;
 
     @Option(
             names = "--color",
             paramLabel = "WHEN",
             defaultValue = "auto",
-            description = "Colours: auto (on a terminal, unless NO_COLOR is set), always or never.")
+            description = "When to use colour: auto, always or never. Default:"
+                    + " auto (on a terminal, unless NO_COLOR is set).")
     private ColorChoice color;
 
     @Option(

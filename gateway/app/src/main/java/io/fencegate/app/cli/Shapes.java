@@ -92,7 +92,7 @@ public final class Shapes {
     private static CommandException noToken(final String text, final IllegalArgumentException cause) {
         final CommandException refusal = new CommandException(
                 ExitCode.USAGE,
-                "no such token: " + text + "; give it as a number, or as term/serial, like 7/5, with a term from 0 to "
+                "invalid token: " + text + "; expected a number, or term/serial like 7/5, with a term from 0 to "
                         + Token.term(Long.MAX_VALUE) + " and a serial from 1 to " + Token.serial(Long.MAX_VALUE));
         refusal.initCause(cause);
         return refusal;
@@ -119,7 +119,7 @@ public final class Shapes {
         if (text.length() != FINGERPRINT_DIGITS || !text.chars().allMatch(HexFormat::isHexDigit)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "a fingerprint is " + FINGERPRINT_DIGITS + " hexadecimal digits: fingerprint=" + text);
+                    "a fingerprint must be " + FINGERPRINT_DIGITS + " hexadecimal digits: fingerprint=" + text);
         }
         return HexFormat.fromHexDigitsToLong(text);
     }

@@ -35,11 +35,11 @@ public final class Contradictions {
         final Optional<String> requests = configuration.get(Settings.GATEWAY_UDP_REQUESTS);
         final Optional<String> answers = configuration.get(Settings.GATEWAY_UDP_ANSWERS);
         if (requests.isPresent() != answers.isPresent()) {
-            found.add("gateway.udp.requests and gateway.udp.answers go together: "
+            found.add("gateway.udp.requests and gateway.udp.answers must be set together: "
                     + said(configuration, Settings.GATEWAY_UDP_REQUESTS) + " "
-                    + said(configuration, Settings.GATEWAY_UDP_ANSWERS) + ", set both or none");
+                    + said(configuration, Settings.GATEWAY_UDP_ANSWERS) + "; set both or neither");
         } else if (requests.isPresent() && requests.equals(answers)) {
-            found.add("gateway.udp.requests and gateway.udp.answers need a port each: "
+            found.add("gateway.udp.requests and gateway.udp.answers must use different ports: "
                     + said(configuration, Settings.GATEWAY_UDP_REQUESTS));
         }
     }
@@ -51,19 +51,19 @@ public final class Contradictions {
         }
         final int count = members.size();
         if (count != 1 && count != 3 && count != 5) {
-            found.add("a sequencer has 1, 3 or 5 nodes: sequencer.members names " + count);
+            found.add("a sequencer must have 1, 3 or 5 nodes: sequencer.members lists " + count);
         }
         final boolean isChosen = !configuration.origin(Settings.SEQUENCER_NODES).equals(Configuration.DEFAULT_ORIGIN);
         if (isChosen && configuration.get(Settings.SEQUENCER_NODES).count() != count) {
-            found.add("sequencer.members names " + count + " nodes, and "
-                    + said(configuration, Settings.SEQUENCER_NODES) + ": leave sequencer.nodes out");
+            found.add("sequencer.members lists " + count + " nodes, but "
+                    + said(configuration, Settings.SEQUENCER_NODES) + "; remove sequencer.nodes");
         }
         for (int i = 0; i < count; i++) {
             for (int j = 0; j < i; j++) {
                 if (host(members.get(i)).equals(host(members.get(j)))
                         && Math.abs(port(members.get(i)) - port(members.get(j))) < PORTS_PER_MEMBER) {
                     found.add("two nodes of sequencer.members share ports: " + members.get(j) + " and " + members.get(i)
-                            + "; each uses " + PORTS_PER_MEMBER + " from its own on");
+                            + "; each uses " + PORTS_PER_MEMBER + " consecutive ports");
                 }
             }
         }
@@ -72,8 +72,9 @@ public final class Contradictions {
     private static void checkNames(final Configuration configuration, final List<String> found) {
         final int resources = configuration.get(Settings.FENCES_CAPACITY);
         if (configuration.get(Settings.FENCES_NAMES_LENGTH) < resources) {
-            found.add("every resource has a name of at least a byte: " + said(configuration, Settings.FENCES_CAPACITY)
-                    + " " + said(configuration, Settings.FENCES_NAMES_LENGTH) + ", raise fences.names.length");
+            found.add("fences.names.length must allow at least one byte per resource: "
+                    + said(configuration, Settings.FENCES_CAPACITY) + " "
+                    + said(configuration, Settings.FENCES_NAMES_LENGTH) + "; raise fences.names.length");
         }
     }
 

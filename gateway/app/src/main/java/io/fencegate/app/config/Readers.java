@@ -241,7 +241,7 @@ public final class Readers {
             try {
                 return ValueSyntax.path(text).toAbsolutePath().normalize();
             } catch (final InvalidPathException invalid) {
-                throw new IllegalArgumentException("expected a path of this machine", invalid);
+                throw new IllegalArgumentException("expected a valid path", invalid);
             }
         };
     }

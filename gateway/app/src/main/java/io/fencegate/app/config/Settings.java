@@ -34,284 +34,314 @@ public final class Settings {
             "threads.mode",
             "shared",
             Readers.choice(ThreadsMode.class),
-            "shared: no thread has a core of its own; pinned: the event loop has one, and all other threads stay off it"
-                    + " (2 cores or more); dedicated: threads.cores places each thread (4 cores or more)");
+            "Thread placement. shared: no thread has its own core. pinned:"
+                    + " the event loop has its own core and all other threads stay off it (needs 2 cores)."
+                    + " dedicated: threads.cores places each thread (needs 4 cores).");
 
     /** What a thread does when there is no work. */
     public static final Setting<ThreadsIdle> THREADS_IDLE = new Setting<>(
             "threads.idle",
             "backoff",
             Readers.choice(ThreadsIdle.class),
-            "what the event loop does without work; wake: sleep until woken; backoff: poll, sleeping up to 1 ms; yield;"
-                    + " spin; the last two need threads.mode=pinned or dedicated");
+            "Idle strategy of the gateway's event loop. wake: sleep until woken. backoff:"
+                    + " poll, sleeping up to 1 ms. yield: poll, yielding the core. spin: busy-spin."
+                    + " yield and spin need threads.mode=pinned or dedicated.");
 
     /** Cores to pin to. */
     public static final Setting<List<Integer>> THREADS_CORES = new Setting<>(
             "threads.cores",
             "",
             Readers.list(Readers.integer(0, 1023)),
-            "cores of the gateway's threads, as 2,3,3, in the order "
+            "Cores for the gateway's threads. With threads.mode=dedicated, a list such as" + " 2,3,3 in the order "
                     + String.join(", ", Threading.NAMES)
-                    + "; those behind the list's end run anywhere; that is for threads.mode=dedicated; with pinned,"
-                    + " the event loop's core alone, or empty for the one that plan proposes");
+                    + "; the first is the event loop, and unlisted threads are not pinned."
+                    + " With pinned, only the event loop's core, or empty for the one that plan proposes."
+                    + " With shared, it must be empty.");
 
     /** Cores of the media driver. */
     public static final Setting<List<Integer>> DRIVER_CORES = new Setting<>(
             "driver.cores",
             "",
             Readers.list(Readers.integer(0, 1023)),
-            "cores of the media driver's threads, as 4,5,6, in the order conductor, sender, receiver, executor; with"
-                    + " aeron.threading.mode=SHARED_NETWORK conductor, network, executor; with SHARED driver, executor;"
-                    + " those behind the list's end run anywhere, and may not spin");
+            "Cores for the media driver's threads, such as 4,5,6."
+                    + " The order depends on aeron.threading.mode. DEDICATED:"
+                    + " conductor, sender, receiver, executor. SHARED_NETWORK: conductor, network, executor."
+                    + " SHARED: driver, executor. Unlisted threads are not pinned and must not spin.");
 
     /** Where the journal lies. */
     public static final Setting<Optional<Path>> JOURNAL_DIRECTORY = new Setting<>(
             "journal.directory",
             "",
             Readers.optional(Readers.path()),
-            "folder of the gateway's journal; empty: journal/ in the folder of --dir");
+            "Directory of the gateway's journal. Empty: journal/ under --dir.");
 
     /** What an accepted write survives. */
     public static final Setting<Durability> JOURNAL_DURABILITY = new Setting<>(
             "journal.durability",
             "process",
             Readers.choice(Durability.class),
-            "what an accepted write survives; process: kill -9 of the gateway; disk: a power loss");
+            "Failure that an accepted write survives. process:"
+                    + " a gateway crash (kill -9), but not power loss. disk:"
+                    + " power loss too, because the write is synced before it is acknowledged.");
 
     /** Length of the journal's files. */
     public static final Setting<Long> JOURNAL_SEGMENT_LENGTH = new Setting<>(
             "journal.segment.length",
             "64m",
             Readers.size(MIB, 1024 * MIB),
-            "length of the journal's files; the disk gives the next one before it is needed");
+            "Size of each journal segment file, 1m to 1g. The next segment is allocated in advance.");
 
     /** Space that writes leave alone. */
     public static final Setting<Long> JOURNAL_FREE_FLOOR = new Setting<>(
             "journal.free.floor",
             "256m",
             Readers.size(0, 1L << 40),
-            "free space of the disk that the journal leaves alone: writes are refused before it would be used");
+            "Disk reserve: free space that the journal leaves unused, 0 to 1t."
+                    + " Writes are refused with STORAGE_FULL rather than use it.");
 
     /** How much history stays. */
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_LENGTH = new Setting<>(
             "journal.retain.length",
             "",
             Readers.optional(Readers.size(MIB, 1L << 50)),
-            "how much of the journal stays, as 100g: older files are removed, never the last record of a resource;"
-                    + " empty: all");
+            "Amount of journal history to keep, such as 100g; at least 1m."
+                    + " Older segments are removed, but each resource's last record is kept. Empty: no size limit.");
 
     /** How old history may get. */
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_AGE = new Setting<>(
             "journal.retain.age",
             "",
             Readers.optional(Readers.retentionMs(60_000, JOURNAL_AGE_MAX_MS)),
-            "how old the journal's history may get, as 30d: older files are removed, never the last record of a"
-                    + " resource; empty: any age");
+            "Age of journal history to keep, such as 30d; at least 60s."
+                    + " Older segments are removed, but each resource's last record is kept. Empty: no age limit.");
 
     /** Longest payload. */
     public static final Setting<Integer> PAYLOAD_LENGTH_MAX = new Setting<>(
             "payload.length.max",
             Integer.toString(WireLimits.PAYLOAD_LENGTH_MAX),
             Readers.integer(1, WireLimits.PAYLOAD_LENGTH_MAX),
-            "longest payload that the gateway takes, in bytes");
+            "Largest payload that the gateway accepts, 1 to " + WireLimits.PAYLOAD_LENGTH_MAX + " bytes.");
 
     /** Where requests come in over UDP. */
     public static final Setting<Optional<String>> GATEWAY_UDP_REQUESTS = new Setting<>(
             "gateway.udp.requests",
             "",
             Readers.optional(Readers.endpoint()),
-            "host:port on which the gateway takes requests over UDP; empty: only clients of this machine, over IPC");
+            "UDP host:port on which the gateway receives requests."
+                    + " Set it together with gateway.udp.answers. Empty: local IPC clients only.");
 
     /** Where answers are asked for over UDP. */
     public static final Setting<Optional<String>> GATEWAY_UDP_ANSWERS = new Setting<>(
             "gateway.udp.answers",
             "",
             Readers.optional(Readers.endpoint()),
-            "host:port from which clients ask for their answers over UDP; goes with gateway.udp.requests");
+            "UDP host:port of the gateway's control endpoint, from which clients receive responses."
+                    + " Set it together with gateway.udp.requests.");
 
     /** Who may log in at the gateway. */
     public static final Setting<Optional<Path>> GATEWAY_CREDENTIALS_FILE = new Setting<>(
             "gateway.credentials.file",
             "",
             Readers.optional(Readers.path()),
-            "file of who may log in at the gateway (see credentials), may be that of the sequencer; empty: the gateway"
-                    + " lets everybody in");
+            "Credentials file with the principals that may log in to the gateway (see fencegate"
+                    + " credentials). It may be the sequencer's file. Empty: no authentication.");
 
     /** Sessions of a gateway. */
     public static final Setting<Integer> GATEWAY_SESSIONS = new Setting<>(
             "gateway.sessions",
             Integer.toString(SessionLimits.DEFAULT.sessionsMax()),
             Readers.integer(1, GATEWAY_SESSIONS_MAX),
-            "sessions of clients that the gateway lets be open at once; each takes up to 6 MiB of the media driver's"
-                    + " memory, and 128 KiB of the gateway's");
+            "Maximum number of open client sessions at the gateway, 1 to " + GATEWAY_SESSIONS_MAX
+                    + ". Each uses up to 6 MiB of the media driver's memory and 128 KiB of the gateway's heap.");
 
     /** What a gateway does before it serves. */
     public static final Setting<Integer> GATEWAY_WARM_UP = new Setting<>(
             "gateway.warmup",
             "0",
             Readers.integer(0, 10_000_000),
-            "writes that a gateway serves for nobody before it starts, so that the first real one is fast");
+            "Number of warm-up writes at start-up, 0 to 10000000."
+                    + " They get the write path compiled before the first request, and do not go to the"
+                    + " gateway's journal.");
 
     /** Room for fences. */
     public static final Setting<Integer> FENCES_CAPACITY = new Setting<>(
             "fences.capacity",
             "65536",
             Readers.integer(1, 1 << 26),
-            "resources that the gateway has room for; their memory is taken at start");
+            "Maximum number of resources at the gateway, 1 to 67108864." + " The memory is allocated at start-up.");
 
     /** Room for names. */
     public static final Setting<Long> FENCES_NAMES_LENGTH = new Setting<>(
             "fences.names.length",
             "2m",
             Readers.size(128, 2047 * MIB),
-            "bytes of names that the gateway has room for; taken at start");
+            "Total space for resource names at the gateway, 128 bytes to 2047m."
+                    + " The memory is allocated at start-up.");
 
     /** Where the seals' key lies. */
     public static final Setting<Optional<Path>> SEAL_KEY_FILE = new Setting<>(
             "seal.key.file",
             "",
             Readers.optional(Readers.path()),
-            "file with the key of the seals (see keygen); empty: `up` makes one in its folder, other roles run"
-                    + " without");
+            "Seal key file, shared by the sequencer and its gateways (see fencegate keygen). Empty:"
+                    + " fencegate up uses seal.key under --dir, creating it if needed;"
+                    + " other roles run without a key.");
 
     /** Where media drivers keep their buffers. */
     public static final Setting<Optional<Path>> MEMORY_DIRECTORY = new Setting<>(
             "memory.directory",
             "",
             Readers.optional(Readers.path()),
-            "folder in memory where media drivers keep their buffers; empty: /dev/shm where there is one, else the"
-                    + " folder for temporary files");
+            "Shared-memory directory for media driver buffers. Empty:"
+                    + " /dev/shm if it is writable, otherwise the temporary directory.");
 
     /** Nodes of the sequencer. */
     public static final Setting<Majority> SEQUENCER_NODES = new Setting<>(
-            "sequencer.nodes", "3", Majority::read, "nodes of the sequencer: 1, 3 or 5; a majority must live");
+            "sequencer.nodes",
+            "3",
+            Majority::read,
+            "Number of sequencer nodes: 1, 3 or 5. Leases are granted while a majority is running."
+                    + " Not needed with sequencer.members.");
 
     /** Where the nodes of a deployed sequencer listen. */
     public static final Setting<List<String>> SEQUENCER_MEMBERS = new Setting<>(
             "sequencer.members",
             "",
             Readers.list(Readers.endpoint()),
-            "nodes of a deployed sequencer as host:port,host:port,host:port; each uses five ports from there on");
+            "Addresses of the 1, 3 or 5 sequencer nodes in node order, as host:port,host:port,host:port."
+                    + " Each node uses five consecutive UDP ports, starting at its port. Required with --node."
+                    + " Empty: free ports on localhost.");
 
     /** Sessions of a node. */
     public static final Setting<Integer> SEQUENCER_SESSIONS_MAX = new Setting<>(
             "sequencer.sessions.max",
             Integer.toString(Admission.SESSIONS_MAX_DEFAULT),
             Readers.integer(1, Admission.SESSIONS_MAX_LIMIT),
-            "sessions of clients that the sequencer lets be open at once");
+            "Maximum number of open client sessions at the sequencer, 1 to " + Admission.SESSIONS_MAX_LIMIT + ".");
 
     /** Who may log in. */
     public static final Setting<Optional<Path>> SEQUENCER_CREDENTIALS_FILE = new Setting<>(
             "sequencer.credentials.file",
             "",
             Readers.optional(Readers.path()),
-            "file of who may log in (see credentials), the same on every node; empty: the sequencer trusts every"
-                    + " client");
+            "Credentials file with the principals that may log in to the sequencer (see fencegate"
+                    + " credentials). Must be the same on every node. Empty: no authentication.");
 
     /** Who begins with every right. */
     public static final Setting<Optional<String>> SEQUENCER_OPERATOR = new Setting<>(
             "sequencer.operator",
             "",
             Readers.optional(Readers.principal()),
-            "who begins with every right, where there are no rules yet (see sequencer access), the same on every node;"
-                    + " empty: whoever logs in may do everything until the first rule");
+            "Principal that gets all rights if there are no access rules yet (see fencegate sequencer"
+                    + " access). Must be in sequencer.credentials.file and the same on every node. Empty:"
+                    + " every client has all rights until the first rule is added.");
 
     /** How much log there may be behind the newest snapshot. */
     public static final Setting<Long> SEQUENCER_SNAPSHOT_LENGTH = new Setting<>(
             "sequencer.snapshot.length",
             "64m",
             Readers.size(UpkeepConfig.SNAPSHOT_LENGTH_MIN, UpkeepConfig.SNAPSHOT_LENGTH_MAX),
-            "log of the sequencer behind its newest snapshot at which the leader asks for the next, in bytes; a node"
-                    + " keeps about three times as much");
+            "Growth of the Raft log, 64k to 1t, after which the leader takes the next snapshot."
+                    + " A node keeps about three times this much log.");
 
     /** Cores of a node. */
     public static final Setting<List<Integer>> SEQUENCER_CORES = new Setting<>(
             "sequencer.cores",
             "",
             Readers.list(Readers.integer(0, 1023)),
-            "cores of the threads of a sequencer's node, as 7,7,8,8, in the order "
+            "Cores for a sequencer node's threads, such as 7,7,8,8, in the order "
                     + String.join(", ", NodeThread.LABELS)
-                    + "; those behind the list's end run anywhere; nodes of one process share them");
+                    + ". Unlisted threads are not pinned. Nodes in one process share these cores.");
 
     /** What a node's threads do without work. */
     public static final Setting<IdleMode> SEQUENCER_IDLE = new Setting<>(
             "sequencer.idle",
             "wake",
             Readers.choice(IdleMode.class),
-            "what a sequencer's threads do without work; wake: sleep until woken; backoff: poll, sleeping up to 1 ms;"
-                    + " sleep: poll every 1 ms; yield; spin: needs four cores in sequencer.cores");
+            "Idle strategy of the sequencer's threads. wake: sleep until woken. backoff:"
+                    + " poll, sleeping up to 1 ms. sleep: poll every 1 ms. yield: poll, yielding the core. spin:"
+                    + " busy-spin; needs four cores in sequencer.cores and one node per process.");
 
     /** What a grant survives where all nodes share a process. */
     public static final Setting<Durability> SEQUENCER_DURABILITY = new Setting<>(
             "sequencer.durability",
             "process",
             Readers.choice(Durability.class),
-            "what a grant survives where all nodes run in one process; process: kill -9; disk: a power loss; a node"
-                    + " started with --node always syncs to disk");
+            "Failure that a grant survives when all nodes run in one process. process:"
+                    + " a crash (kill -9), but not power loss. disk: power loss too."
+                    + " A node started with --node always syncs to disk.");
 
     /** Media driver of a client. */
     public static final Setting<Optional<Path>> CLIENT_AERON_DIRECTORY = new Setting<>(
             "client.aeron.directory",
             "",
             Readers.optional(Readers.path()),
-            "directory of the media driver that a client uses; empty: the client brings its own");
+            "Directory of the media driver that a client uses. Empty:" + " the client starts an embedded driver.");
 
     /** The sequencer, as a client sees it. */
     public static final Setting<String> CLIENT_SEQUENCER_ENDPOINTS = new Setting<>(
             "client.sequencer.endpoints",
             "",
             Readers.numberedEndpoints(),
-            "the sequencer's nodes as 0=host:port,1=host:port; empty: no sequencer");
+            "Sequencer nodes that a client connects to, as 0=host:port,1=host:port,2=host:port. Empty:"
+                    + " no sequencer.");
 
     /** Where the sequencer answers. */
     public static final Setting<String> CLIENT_SEQUENCER_EGRESS = new Setting<>(
             "client.sequencer.egress",
             "aeron:udp?endpoint=localhost:0",
             Readers.channel(),
-            "channel on which the sequencer answers: an address of the client's machine");
+            "Aeron channel on which a client receives the sequencer's responses."
+                    + " It must be an address of the client's host that the nodes can reach;"
+                    + " port 0 picks a free port.");
 
     /** The gateway, as a client sees it. */
     public static final Setting<String> CLIENT_GATEWAY_CHANNEL = new Setting<>(
             "client.gateway.channel",
             "",
             Readers.gatewayChannel(),
-            "aeron:ipc, or aeron:udp?endpoint=host:port|control=host:port with the gateway's addresses for requests"
-                    + " and answers; empty: no gateway");
+            "Aeron channel to the gateway: aeron:ipc, or aeron:udp?endpoint=host:port|control=host:port,"
+                    + " where endpoint is gateway.udp.requests and control is gateway.udp.answers. Empty:"
+                    + " no gateway.");
 
     /** As whom a client logs in. */
     public static final Setting<Optional<Path>> CLIENT_CREDENTIALS_FILE = new Setting<>(
             "client.credentials.file",
             "",
             Readers.optional(Readers.path()),
-            "file with the name and secret with which a client logs in at sequencer and gateway; empty: it does not");
+            "File with the name and secret that a client uses to log in to the sequencer and the"
+                    + " gateway. Empty: no login.");
 
     /** Patience of a client. */
     public static final Setting<Long> CLIENT_TIMEOUT = new Setting<>(
             "client.timeout",
             "10s",
             Readers.durationMs(100, DAY_MS),
-            "how long a command waits for its answer; an acquire adds its --wait");
+            "How long a command waits for a response, 100ms to 24h. acquire and lock add their --wait.");
 
     /** How a client waits. */
     public static final Setting<ClientIdle> CLIENT_IDLE = new Setting<>(
             "client.idle",
             "backoff",
             Readers.choice(ClientIdle.class),
-            "how a command waits for a response; backoff: spin briefly, then sleep; sleep: poll every 1 ms; yield; spin");
+            "Idle strategy of a command that waits for a response. backoff: spin briefly, then sleep."
+                    + " sleep: poll every 1 ms. yield: poll, yielding the core. spin: busy-spin.");
 
     /** The Unix group whose members may be clients of the media driver. */
     public static final Setting<Optional<String>> DRIVER_GROUP = new Setting<>(
             "driver.group",
             "",
             Readers.optional(Readers.text()),
-            "Unix group, by name or number, whose members may use the media driver; empty: as the umask allows");
+            "Unix group, by name or number, whose members may use the media driver. Empty:"
+                    + " the umask decides group access.");
 
     /** Whether clients refuse a server that does not sign their login. */
     public static final Setting<Boolean> CLIENT_SIGNATURE_REQUIRED = new Setting<>(
             "client.signature.required",
             "false",
             Readers.yesNo(),
-            "refuse a sequencer or gateway that does not sign the login; needs client.credentials.file");
+            "If true, a client refuses a sequencer or gateway that does not sign the login."
+                    + " Needs client.credentials.file.");
 
     private Settings() {}
 

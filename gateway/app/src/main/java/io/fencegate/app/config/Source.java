@@ -44,7 +44,7 @@ public record Source(String origin, Map<String, String> values) {
      */
     public static Source file(final Path file) {
         if (Files.isDirectory(file)) {
-            throw new ConfigurationException("the configuration is a directory, and should be a file: file=" + file);
+            throw new ConfigurationException("the configuration is a directory, not a file: file=" + file);
         }
         final Set<String> repeated = new TreeSet<>();
         final Properties properties = new Properties() {
@@ -71,7 +71,7 @@ public record Source(String origin, Map<String, String> values) {
                     + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
         }
         if (!repeated.isEmpty()) {
-            throw new ConfigurationException("settings stand more than once in one file: file=" + file + " settings="
+            throw new ConfigurationException("settings appear more than once in one file: file=" + file + " settings="
                     + String.join(",", repeated) + "; keep one line of each");
         }
         final Map<String, String> values = new LinkedHashMap<>();
@@ -94,11 +94,11 @@ public record Source(String origin, Map<String, String> values) {
         for (final String text : texts) {
             final int end = text.indexOf('=');
             if (end < 1) {
-                throw new ConfigurationException("no setting: " + origin + " " + text + "; expected NAME=VALUE");
+                throw new ConfigurationException("invalid setting: " + origin + " " + text + "; expected NAME=VALUE");
             }
             final String name = text.substring(0, end).strip();
             if (values.put(name, ValueSyntax.value(origin, name, text.substring(end + 1))) != null) {
-                throw new ConfigurationException("one setting was given twice: " + origin + " " + name + "; keep one");
+                throw new ConfigurationException("setting given twice: " + origin + " " + name + "; keep one");
             }
         }
         return new Source(origin, values);

@@ -39,8 +39,8 @@ public final class ValueSyntax {
                 : (isPath ? PATH_COMMENT : COMMENT).matcher(text).replaceFirst("");
         try {
             if (isPath && !isQuoted && POSSIBLE_COMMENT.matcher(value).find() && !exists(value)) {
-                throw new IllegalArgumentException(
-                        "cannot tell the path from a comment; quote the path, or move the comment to its own line");
+                throw new IllegalArgumentException("cannot distinguish the path from a comment;"
+                        + " quote the path, or move the comment to its own line");
             }
             return isPath && AeronSettings.isAerons(name) ? path(value).toString() : value;
         } catch (final IllegalArgumentException wrong) {

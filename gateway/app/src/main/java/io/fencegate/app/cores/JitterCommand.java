@@ -28,15 +28,18 @@ import picocli.CommandLine.Option;
 /** {@code jitter}: measures how undisturbed a core is. */
 @Command(
         name = "jitter",
-        description =
-                "Spin on one core and count how often, and for how long, the thread is interrupted. A pinned"
-                        + " event loop on that core sees the same delays. Do not run it on the core of a gateway that is serving.",
+        description = {
+            "Measure scheduling jitter on one core.",
+            "Spins on the core and counts how often, and for how long, the thread is"
+                    + " interrupted. A pinned event loop on that core sees the same delays."
+                    + " Do not run it on the core of a gateway that is serving."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate jitter --core 1 --duration 10s",
             "",
-            "Exit codes: 0 measured; 2 wrong usage, or the core cannot be used."
+            "Exit codes: 0 measured; 2 invalid usage, or the core cannot be used."
         })
 public final class JitterCommand implements Callable<Integer> {
     private static final long DURATION_MIN_MS = 10;

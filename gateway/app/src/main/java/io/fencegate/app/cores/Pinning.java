@@ -35,7 +35,7 @@ public final class Pinning {
         this.plan = plan;
         for (final Setting<List<Integer>> setting : List.of(Settings.DRIVER_CORES, Settings.SEQUENCER_CORES)) {
             if (configuration.get(setting).contains(plan.eventLoop().id())) {
-                throw new ConfigurationException("no other thread can have the event loop's core: core="
+                throw new ConfigurationException("the event loop's core cannot be shared: core="
                         + plan.eventLoop().id() + " " + setting.name() + "=" + configuration.text(setting)
                         + "; choose another core there or in threads.cores");
             }
@@ -63,7 +63,7 @@ public final class Pinning {
             return CorePlan.of(new LinuxHost()::text, core);
         } catch (final IllegalArgumentException unusable) {
             throw new ConfigurationException(
-                    unusable.getMessage() + "; give the process the cores, or use --profile laptop");
+                    unusable.getMessage() + "; make the cores available to the process, or use --profile laptop");
         }
     }
 
@@ -71,7 +71,7 @@ public final class Pinning {
         final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
         if (cores.size() > 1 && configuration.get(Settings.THREADS_MODE) != ThreadsMode.DEDICATED) {
             throw new ConfigurationException("threads.mode=pinned takes one core, the event loop's: threads.cores="
-                    + configuration.text(Settings.THREADS_CORES) + "; name one, or none");
+                    + configuration.text(Settings.THREADS_CORES) + "; list one core or leave it empty");
         }
         return cores.stream().findFirst();
     }

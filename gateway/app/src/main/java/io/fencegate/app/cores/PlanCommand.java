@@ -22,16 +22,18 @@ import picocli.CommandLine.Mixin;
 /** {@code plan}: proposes a core layout. */
 @Command(
         name = "plan",
-        description =
-                "Propose a core layout for --profile pinned on this host, from its SMT siblings, NUMA nodes,"
-                        + " isolated cores and cpuset. Prints settings, systemd affinity and kernel arguments; changes nothing.",
+        description = {
+            "Propose a core layout for the pinned profile.",
+            "Reads this host's SMT siblings, NUMA nodes, isolated cores and cpuset, and prints"
+                    + " settings, systemd affinity and kernel arguments. Changes nothing."
+        },
         footer = {
             "",
             "Examples:",
             "  $ fencegate plan",
             "  $ fencegate plan --set threads.cores=1",
             "",
-            "Exit codes: 0 printed; 2 wrong usage, or fewer than 2 usable cores."
+            "Exit codes: 0 success; 2 invalid usage, or fewer than 2 usable cores."
         })
 public final class PlanCommand implements Callable<Integer> {
     private final Terminal terminal;

@@ -61,24 +61,24 @@ final class Cast {
         tokenA = granted.number("token");
         timeline.tell(
                 "client A",
-                "is granted the lease of '" + RESOURCE + "' for " + TTL_A_MS / 1000.0 + " s: token "
+                "acquires the lease on '" + RESOURCE + "' for " + TTL_A_MS / 1000.0 + " s: token "
                         + Shapes.token(tokenA));
         clientA.demand(Facts.of("open"), "opened");
         for (int i = 1; i <= LINES; i++) {
             write(clientA, "line " + i + " by A");
         }
         clientA.process().suspend();
-        timeline.tell("client A", "is stopped (SIGSTOP), as by a long garbage collection; its lease runs out");
+        timeline.tell("client A", "is paused (SIGSTOP), as in a long garbage collection; its lease expires");
         // What it was about to do when it was stopped: it has looked at its lease, and found it good.
         clientA.tell(Facts.of("write").with("text", "line 4 by A, written too late"));
     }
 
     /** B waits for the lease, gets it when A's has run out, and writes. */
     void secondHolder() {
-        timeline.tell("client B", "asks for the lease, and waits in the queue");
+        timeline.tell("client B", "requests the lease and waits in the queue");
         final Facts granted = clientB.demand(acquire(TTL_B_MS, WAIT_B_MS), "granted");
         tokenB = granted.number("token");
-        timeline.tell("client B", "is granted the lease, because A's has ended: token " + Shapes.token(tokenB));
+        timeline.tell("client B", "acquires the lease after A's has expired: token " + Shapes.token(tokenB));
         clientB.demand(Facts.of("open"), "opened");
         timeline.tell("client B", "opens '" + RESOURCE + "' with its token");
         for (int i = 1; i <= LINES; i++) {
@@ -89,7 +89,7 @@ final class Cast {
     /** A goes on where it was stopped, and writes. */
     Facts firstHolderWakes() {
         clientA.process().resume();
-        timeline.tell("client A", "goes on (SIGCONT), knows nothing of its pause, and writes");
+        timeline.tell("client A", "resumes (SIGCONT), unaware of the pause, and writes");
         return clientA.await();
     }
 

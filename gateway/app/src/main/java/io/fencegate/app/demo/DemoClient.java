@@ -72,7 +72,7 @@ public final class DemoClient {
                 case "open" -> storage.open(grant);
                 case "write" -> storage.write(order.text("text"));
                 case "read" -> read(order);
-                default -> throw new IllegalArgumentException("no such order: " + order.word());
+                default -> throw new IllegalArgumentException("unknown demo command: " + order.word());
             };
         } catch (final FencegateException failed) {
             return Facts.of("failed").with("reason", failed.getMessage());

@@ -19,15 +19,19 @@ import picocli.CommandLine.Option;
 /** {@code demo}: plays the story of the paused client with real processes. */
 @Command(
         name = "demo",
-        description = "Play the story of the paused client with real processes, on this machine, without configuration:"
-                + " its lease ends while it is stopped, another client writes, and it wakes up and writes too."
-                + " Exit code 0 only if every property held.",
+        description = {
+            "Show how fencing stops a paused client's late write.",
+            "Runs real processes on this host and needs no configuration."
+                    + " Client A is paused until its lease expires, client B takes over, and A resumes and tries"
+                    + " to write. The demo then checks the outcome."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate demo --keep /tmp/demo",
             "",
-            "Exit codes: 0 every property held; 4 one did not; 2 wrong usage."
+            "Exit codes: 0 all properties held; 2 invalid usage; 3 a demo process failed;"
+                    + " 4 a property was violated."
         })
 public final class DemoCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -38,12 +42,10 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "DIR",
-            description = "Play in this new folder and keep it: journal, logs, output of the processes.")
+            description = "Run in this new or empty directory, and keep the journal and logs afterwards.")
     private Path keep;
 
-    @Option(
-            names = "--unfenced",
-            description = "The same clients with a naive storage that checks no tokens: shows the corrupted file.")
+    @Option(names = "--unfenced", description = "Use storage that does not check tokens, and show the corrupted file.")
     private boolean unfenced;
 
     @Option(
@@ -90,13 +92,14 @@ public final class DemoCommand implements Callable<Integer> {
         } else if (!held) {
             terminal.print("BROKEN: " + String.join("; ", timeline.broken()));
         } else if (unfenced) {
-            terminal.print("A lock alone did not protect the file. The same story with fencing: fencegate demo");
+            terminal.print("A lock alone did not protect the file. The same scenario with fencing: fencegate demo");
         } else {
-            terminal.print("All " + timeline.checks() + " properties held."
-                    + " Without fencing the same story corrupts the file: fencegate demo --unfenced");
+            terminal.print("All " + timeline.checks()
+                    + " properties held. Without fencing the same scenario corrupts the file:"
+                    + " fencegate demo --unfenced");
         }
         if (keep != null) {
-            terminal.say("kept dir=" + keep + "; look at it with: fencegate audit " + keep);
+            terminal.say("kept dir=" + keep + "; inspect it with: fencegate audit " + keep);
         }
         return held ? ExitCode.DONE : ExitCode.VIOLATION;
     }

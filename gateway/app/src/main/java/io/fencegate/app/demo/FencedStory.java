@@ -35,17 +35,18 @@ final class FencedStory {
     }
 
     void play() {
-        timeline.title("A client is paused past the end of its lease, another one takes over, and the first one wakes"
-                + " up and writes.");
+        timeline.title("A client is paused until its lease expires. Another client takes over, then the first one"
+                + " resumes and writes.");
         final Path key = StateDirectory.sealKey(stage.directory());
         SealKeyFile.create(key);
         final String sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
 
         final Role sequencer = stage.startRole("sequencer", "sequencer", "--set", sealKey);
-        timeline.tell("sequencer", "3 nodes run, pid=" + sequencer.process().pid());
+        timeline.tell(
+                "sequencer", "started with 3 nodes, pid=" + sequencer.process().pid());
         final Role driver = stage.startRole("driver", "driver");
         final Role gateway = stage.startRole("gateway", "gateway", "--floor", "0", "--set", sealKey);
-        timeline.tell("gateway", "runs, pid=" + gateway.process().pid());
+        timeline.tell("gateway", "started, pid=" + gateway.process().pid());
 
         final Cast cast = new Cast(stage, timeline, sequencer, driver);
         cast.enter(gateway.endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
@@ -57,7 +58,10 @@ final class FencedStory {
         gateway.process().kill();
         timeline.tell("gateway", "is killed (kill -9)");
         final Role second = stage.startRole("gateway again", "gateway", "--set", sealKey);
-        timeline.tell("gateway", "runs again, pid=" + second.process().pid() + ", with what its journal tells");
+        timeline.tell(
+                "gateway",
+                "restarted and recovered from its journal, pid="
+                        + second.process().pid());
         final Facts found = cast.clientB().demand(Facts.of("read").with("resource", Cast.RESOURCE), "found");
         timeline.tell(
                 "client B",
@@ -76,7 +80,7 @@ final class FencedStory {
                         ? "refuses A's write: " + late.text("verdict") + ", token "
                                 + Shapes.token(late.number("token")) + " is fenced by token "
                                 + Shapes.token(late.number("fenceToken"))
-                        : "answers A's write: " + late.describe());
+                        : "responds to A's write: " + late.describe());
     }
 
     private void checkStory(final Cast cast, final Facts late, final Facts found, final Facts next) {
@@ -90,14 +94,14 @@ final class FencedStory {
                         && late.number("token") == cast.tokenA()
                         && late.number("fenceToken") == cast.tokenB());
         timeline.check(
-                "after kill -9 the last acknowledged record is there, where it was",
+                "the last acknowledged record survived kill -9 at the same position",
                 found.text("text").equals("line 3 by B")
                         && found.number("token") == cast.tokenB()
                         && found.text("sequence").equals(last.text("sequence"))
                         && found.text("generation").equals(last.text("generation"))
                         && found.text("position").equals(last.text("position")));
         timeline.check(
-                "B went on exactly behind it",
+                "B continued with the next sequence number",
                 next.text("verdict").equals(Verdict.ACCEPTED.name())
                         && next.number("sequence") == last.number("sequence") + 1
                         && next.number("generation") > last.number("generation")
@@ -115,15 +119,12 @@ final class FencedStory {
             } while (count > 0);
         }
         timeline.check(
-                "the journal holds what was acknowledged, in order, and nothing else",
-                accepted.equals(cast.acknowledged()));
+                "the journal contains exactly the acknowledged writes, in order", accepted.equals(cast.acknowledged()));
         timeline.check(
-                "the journal tells of the refused write",
+                "the journal records the refused write",
                 refused.equals(List.of("STALE_TOKEN " + cast.tokenA() + " " + cast.tokenB())));
         final JournalReport report = JournalVerifier.verify(journal);
-        timeline.check(
-                "audit --verify: checksums, positions, S3 (tokens never fall) and S4 (exactly once)",
-                report.isIntact());
+        timeline.check("audit --verify passes: checksums, positions, token order and sequences", report.isIntact());
         timeline.gap();
         timeline.tell("audit", AuditReport.text(report));
     }

@@ -25,31 +25,31 @@ final class UnfencedStory {
     }
 
     void play() {
-        timeline.title("The same two clients and the same lock service, but a storage that checks no tokens.");
+        timeline.title("The same two clients and lock service, but with storage that does not check tokens.");
         final Role sequencer = stage.startRole("sequencer", "sequencer");
         final Role driver = stage.startRole("driver", "driver");
         final Path file = stage.directory().resolve(Cast.RESOURCE + ".txt");
         final Actor storage = stage.startActor("storage", NaiveStorage.class, file.toString());
-        timeline.tell("storage", "a file server, pid=" + storage.process().pid() + ": writes what it is told");
+        timeline.tell("storage", "file server started, pid=" + storage.process().pid() + "; it accepts every write");
 
         final Cast cast = new Cast(stage, timeline, sequencer, driver);
         cast.enter(storage.ready().text("port"));
         cast.firstHolder();
         cast.secondHolder();
         final Facts late = cast.firstHolderWakes();
-        timeline.tell("storage", "takes A's write, offset " + late.text("offset") + ": it has no reason to refuse");
+        timeline.tell("storage", "accepts A's late write at offset " + late.text("offset"));
 
         timeline.gap();
-        timeline.tell("file", "what is in it now:");
+        timeline.tell("file", "now contains:");
         final List<String> lines = lines(file);
         timeline.show(lines);
         final List<String> lost = cast.acknowledged().stream()
                 .filter(line -> !lines.contains(line))
                 .toList();
-        timeline.tell("file", "acknowledged and gone: " + lost);
+        timeline.tell("file", "acknowledged but lost: " + lost);
         timeline.gap();
         timeline.check(
-                "the file is corrupt: A's late write was taken, and stands where an acknowledged line of B stood",
+                "the file is corrupt: A's late write overwrote an acknowledged line from B",
                 late.word().equals("accepted") && lost.equals(List.of("line 1 by B")));
     }
 

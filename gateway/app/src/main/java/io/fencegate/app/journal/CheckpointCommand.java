@@ -22,17 +22,20 @@ import picocli.CommandLine.Parameters;
 /** {@code journal checkpoint DIR}: lets the next start replay only what comes after. */
 @Command(
         name = "checkpoint",
-        description =
-                "Write a checkpoint of all that the journal has on disk, whether its gateway runs or not: the next"
-                        + " start of the gateway replays only what comes after. A running gateway does so by itself.",
+        description = {
+            "Write a checkpoint to shorten the next gateway start.",
+            "The checkpoint covers all records synced to disk, so the next start replays only"
+                    + " later ones. The gateway may be running; it also writes checkpoints automatically."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate journal checkpoint ~/.local/state/fencegate",
             "  checkpoint=1204 generation=3 resources=17",
             "",
-            "Exit codes: 0 written, or there was nothing new; 2 wrong usage, no journal, a gateway is starting on it, or"
-                    + " it cannot be written; 4 the journal is damaged: nothing was changed."
+            "Exit codes: 0 written, or already up to date; 2 invalid usage, no journal, a gateway is"
+                    + " starting on it, or the checkpoint cannot be written;"
+                    + " 4 the journal is damaged (nothing was changed)."
         })
 public final class CheckpointCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -40,7 +43,7 @@ public final class CheckpointCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Folder of the journal, or of the system that keeps it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
     private Path directory;
 
     /**
@@ -75,12 +78,12 @@ public final class CheckpointCommand implements Callable<Integer> {
         } catch (final UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "no checkpoint was written, the older one counts: dir=" + directory + " reason="
+                    "cannot write the checkpoint; any previous one remains valid: dir=" + directory + " reason="
                             + Failures.describe(failed));
         } catch (final JournalCorruptException corrupt) {
             throw new CommandException(
                     ExitCode.VIOLATION,
-                    corrupt.getMessage() + "; nothing was changed, see: fencegate audit --verify " + directory);
+                    corrupt.getMessage() + "; nothing was changed; see: fencegate audit --verify " + directory);
         }
     }
 }

@@ -10,13 +10,13 @@ import picocli.CommandLine.Mixin;
 /** {@code journal}: what is done to a journal beside its gateway. */
 @Command(
         name = "journal",
-        description = "Tend a journal beside its gateway.",
+        description = "Checkpoint, repair or trim a journal.",
         footer = {
             "",
             "Example:",
             "  $ fencegate journal checkpoint ~/.local/state/fencegate",
             "",
-            "Exit codes: those of its commands; 2 without one."
+            "Exit codes: those of the subcommand; 2 if none is given."
         })
 public final class JournalCommand implements Callable<Integer> {
     @Mixin
@@ -27,6 +27,6 @@ public final class JournalCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new CommandException(ExitCode.USAGE, "journal needs a command; see: fencegate journal --help");
+        throw new CommandException(ExitCode.USAGE, "journal needs a subcommand; see: fencegate journal --help");
     }
 }

@@ -24,17 +24,19 @@ import picocli.CommandLine.Parameters;
 /** {@code journal repair DIR}: shows what keeps a gateway from starting, and cuts a tail if told to. */
 @Command(
         name = "repair",
-        description =
-                "Show damage that a start of the gateway finds, and what a cut there would lose. Changes nothing unless"
-                        + " told where to cut.",
+        description = {
+            "Report journal damage, or truncate a damaged tail.",
+            "Shows the damage that the gateway would find at start-up, and what truncating there"
+                    + " would lose. Changes nothing without --cut-at."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate journal repair /var/lib/fencegate",
             "  $ fencegate journal repair /var/lib/fencegate --cut-at 4711",
             "",
-            "Exit codes: 0 nothing is damaged, or the tail was cut; 2 wrong usage, no journal, or a gateway writes it, or is"
-                    + " starting on it; 4 damage was found."
+            "Exit codes: 0 no damage, or truncated; 2 invalid usage, no journal, or the journal is in"
+                    + " use by a gateway; 4 damage found."
         })
 public final class RepairCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -42,14 +44,14 @@ public final class RepairCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Folder of the journal, or of the system that keeps it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
     private Path directory;
 
     @Option(
             names = "--cut-at",
             paramLabel = "POSITION",
-            description = "Cut everything from this position on; a copy goes to the folder aside. Not while the gateway"
-                    + " runs.")
+            description =
+                    "Truncate from POSITION, saving the removed records in aside/." + " The gateway must be stopped.")
     private Long cutAt;
 
     /**
@@ -81,7 +83,7 @@ public final class RepairCommand implements Callable<Integer> {
         final JournalCorruptException damage = finding.damage();
         if (damage == null) {
             terminal.print(
-                    output.json() ? new JsonObject().put("state", "INTACT").toString() : "nothing is damaged");
+                    output.json() ? new JsonObject().put("state", "INTACT").toString() : "no damage found");
             return ExitCode.DONE;
         }
         final String state = stateOf(finding);
@@ -111,24 +113,25 @@ public final class RepairCommand implements Callable<Integer> {
 
     private static String advice(final JournalRepair.Finding finding) {
         if (finding.isMendedByStart() && finding.loss() == null) {
-            return "only the checkpoint is damaged, and the journal tells all that it told: the next start of the gateway makes"
-                    + " it anew, and keeps a copy";
+            return "only the checkpoint is damaged: at its next start the gateway rebuilds it from the"
+                    + " journal and keeps a copy of the damaged file";
         }
         if (finding.isMendedByStart()) {
-            return "a loss of power explains it, and no answer at durability disk told of it: the next start of the gateway"
-                    + " cuts it by itself, and keeps a copy if there is space";
+            return "only the unsynced tail is damaged, as after a power loss;"
+                    + " no write acknowledged with journal.durability=disk is affected."
+                    + " At its next start the gateway truncates the tail and keeps a copy if there is space";
         }
         return finding.loss() == null
-                ? "no cut mends this, because fences may be damaged too: restore a backup, or begin a new journal; start the"
-                        + " gateway with --floor in either case"
-                : "the gateway does not start. To give up what would be lost: --cut-at "
-                        + finding.damage().position();
+                ? "truncating cannot repair this, because fences may be damaged too:"
+                        + " restore a backup or create a new journal, then start the gateway with --floor"
+                : "the gateway will not start. To discard the records listed above, run this"
+                        + " command with --cut-at " + finding.damage().position();
     }
 
     private ExitCode cut(final JournalRepair repair, final Path journal) {
         final JournalLoss loss = repair.cutAt(cutAt);
         tell(loss, "lost");
-        terminal.say("cut: a copy is in " + journal.resolve("aside")
+        terminal.say("truncated: the removed records are saved in " + journal.resolve("aside")
                 + (loss.floor() == 0
                         ? "; no fence was lost"
                         : "; a fence was lost: start the gateway with --floor " + loss.floor()));

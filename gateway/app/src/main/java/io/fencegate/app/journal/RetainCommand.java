@@ -29,10 +29,11 @@ import picocli.CommandLine.Parameters;
 /** {@code journal retain DIR}: removes old history. */
 @Command(
         name = "retain",
-        description =
-                "Remove old history, whole files at a time, whether the gateway runs or not. The last record of every"
-                        + " resource stays, and so do all fences. A gateway does so by itself with journal.retain.length and"
-                        + " journal.retain.age.",
+        description = {
+            "Remove old journal segments.",
+            "All fences and each resource's last record are kept. The gateway may be running;"
+                    + " it does this automatically if journal.retain.length or journal.retain.age is set."
+        },
         footer = {
             "",
             "Example:",
@@ -41,8 +42,9 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate journal retain ~/.local/state/fencegate --before 1204",
             "  positionFirst=1187 segments=3 bytes=201326592",
             "",
-            "Exit codes: 0 removed, or there was nothing to remove; 2 wrong usage, no journal, a gateway is starting on it, or"
-                    + " files cannot be written; 4 the journal is damaged: what is damaged is not removed."
+            "Exit codes: 0 removed, or nothing to remove; 2 invalid usage, no journal, a gateway is"
+                    + " starting on it, or files cannot be written; 4 the journal is damaged (damaged segments"
+                    + " are not removed)."
         })
 public final class RetainCommand implements Callable<Integer> {
     /** History that is read before it is removed, in bytes: so much work is lost at most when this is ended. */
@@ -53,7 +55,7 @@ public final class RetainCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(paramLabel = "DIR", description = "Folder of the journal, or of the system that keeps it.")
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
     private Path directory;
 
     @ArgGroup(multiplicity = "1")
@@ -68,21 +70,21 @@ public final class RetainCommand implements Callable<Integer> {
                 names = "--before",
                 paramLabel = "POSITION",
                 required = true,
-                description = "Remove files that hold only records before this position.")
+                description = "Remove segments that hold only records before this position.")
         private Long before;
 
         @Option(
                 names = "--last",
                 paramLabel = "SIZE",
                 required = true,
-                description = "Remove the oldest files until so much is left, as 500m or 100g.")
+                description = "Remove the oldest segments until SIZE is left, such as 500m or 100g.")
         private String last;
 
         @Option(
                 names = "--older-than",
                 paramLabel = "AGE",
                 required = true,
-                description = "Remove files that hold only records older than this, as 12h or 7d.")
+                description = "Remove segments that hold only records older than AGE, such as 12h or 7d.")
         private String olderThan;
     }
 
@@ -111,19 +113,21 @@ public final class RetainCommand implements Callable<Integer> {
                             : "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
                                     + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
             if (isDryRun && removed.positionFirst() > 1) {
-                terminal.say("history before position " + removed.positionFirst() + " would be gone, except for each"
-                        + " resource's last record; segments and bytes count only the space that would be freed");
+                terminal.say("history before position " + removed.positionFirst()
+                        + " would be removed, except for each resource's last record;"
+                        + " segments and bytes count only the space that would be freed");
             }
             return ExitCode.DONE.code();
         } catch (final JournalForeignException | JournalInUseException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {
             throw new CommandException(
-                    ExitCode.USAGE, "not all was removed: dir=" + journal + " reason=" + Failures.describe(failed));
+                    ExitCode.USAGE,
+                    "could not remove all old segments: dir=" + journal + " reason=" + Failures.describe(failed));
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
-                    damaged.getMessage() + "; from there on nothing was removed, see: fencegate audit --verify "
+                    damaged.getMessage() + "; removal stopped at the damage; see: fencegate audit --verify "
                             + directory);
         }
     }

@@ -72,7 +72,7 @@ public final class Admissions {
             return CredentialBook.parse(OwnerFile.read(file));
         } catch (final IllegalArgumentException noBook) {
             throw new CommandException(
-                    ExitCode.USAGE, "the file holds no credentials: file=" + file + " reason=" + noBook.getMessage());
+                    ExitCode.USAGE, "invalid credentials file: file=" + file + " reason=" + noBook.getMessage());
         }
     }
 
@@ -84,13 +84,14 @@ public final class Admissions {
      */
     public static void announce(final Admission admission, final Terminal terminal) {
         if (admission.isAnonymous()) {
-            terminal.say("the sequencer trusts every client: nobody logs in; set sequencer.credentials.file");
+            terminal.say("sequencer authentication is off: any client can connect;"
+                    + " set sequencer.credentials.file to require a login");
         } else {
-            terminal.say("the sequencer lets in who logs in: principals="
+            terminal.say("the sequencer requires a login: principals="
                     + admission.credentials().book().names().size() + " operator="
                     + (admission.operator().isNamed()
                             ? admission.operator().name()
-                            : "none, so that each of them may do everything"));
+                            : "none (every principal has all rights unless access rules exist)"));
         }
     }
 }

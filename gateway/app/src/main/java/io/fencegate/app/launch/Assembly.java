@@ -17,7 +17,7 @@ public final class Assembly implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         private EndedException() {
-            super("ended while it was launched", null, false, false);
+            super("stopped during start-up", null, false, false);
         }
     }
 

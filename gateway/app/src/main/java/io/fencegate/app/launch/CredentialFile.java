@@ -61,7 +61,8 @@ final class CredentialFile implements Credentials {
         } catch (final CommandException unusable) {
             if (!failureLast.equals(unusable.getMessage())) {
                 failureLast = unusable.getMessage();
-                terminal.sayAside("the " + role + " goes on with the credentials that it has: " + failureLast);
+                terminal.sayAside(
+                        "the " + role + " cannot reload its credentials and keeps the current ones: " + failureLast);
             }
         }
     }
@@ -69,7 +70,7 @@ final class CredentialFile implements Credentials {
     private void take(final CredentialBook read) {
         if (!read.format().equals(book.format())) {
             book = read;
-            terminal.sayAside("the " + role + " takes other credentials: principals="
+            terminal.sayAside("the " + role + " reloaded its credentials: principals="
                     + read.names().size());
         }
     }

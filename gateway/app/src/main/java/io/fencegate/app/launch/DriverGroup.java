@@ -32,7 +32,7 @@ final class DriverGroup {
             group = FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByGroupName(name);
         } catch (final IOException unknown) {
             throw new CommandException(
-                    ExitCode.USAGE, "there is no such group: driver.group=" + name + "; create it with groupadd");
+                    ExitCode.USAGE, "no such group: driver.group=" + name + "; create it with groupadd");
         }
     }
 

@@ -79,8 +79,8 @@ public final class Drivers {
         } catch (final ActiveDriverException active) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "another media driver lives there: aeronDirectory=" + aeronDirectory
-                            + "; stop it, or wait some seconds if it was killed");
+                    "another media driver is using the directory: aeronDirectory=" + aeronDirectory
+                            + "; stop it, or wait a few seconds if it was killed");
         }
     }
 

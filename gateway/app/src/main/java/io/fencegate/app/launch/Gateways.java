@@ -49,10 +49,10 @@ public final class Gateways {
     /** What the answers of one session take at most, in bytes. */
     private static final long SESSION_LENGTH = 128 << 10;
 
-    private static final String FLOOR_ADVICE =
-            "; if its volume is not mounted, mount it; if this gateway is new, or nothing was written since the copy,"
-                    + " start it once with --floor 0; else with --floor TOKEN, the token of a lease that is acquired now"
-                    + " (fencegate acquire ANY-NAME --ttl 1s --json): it is above all that were opened before";
+    private static final String FLOOR_ADVICE = "; if the journal's volume is not mounted, mount it."
+            + " If this gateway is new, or nothing was written since the copy was taken, start it once"
+            + " with --floor 0. Otherwise start it once with --floor TOKEN, using a newly issued token"
+            + " (fencegate acquire ANY-NAME --ttl 1s --json), which is higher than all earlier ones";
 
     private Gateways() {}
 
@@ -106,14 +106,14 @@ public final class Gateways {
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
-                    damaged.getMessage() + "; nothing was changed, see: fencegate audit --verify "
+                    damaged.getMessage() + "; nothing was changed; see: fencegate audit --verify "
                             + config.journal().directory());
         } catch (final RegistrationException refused) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the media driver refuses an endpoint of this gateway: " + config.endpoints() + " reason="
+                    "the media driver cannot open a gateway endpoint: " + config.endpoints() + " reason="
                             + Failures.describe(refused)
-                            + "; is another program on that port? choose others with gateway.udp.requests and"
+                            + "; check whether the port is in use, or change gateway.udp.requests and"
                             + " gateway.udp.answers");
         } catch (final AeronException lost) {
             throw new CommandException(
@@ -166,8 +166,8 @@ public final class Gateways {
     private static CommandException unusable(final Path journal, final UncheckedIOException reason) {
         return new CommandException(
                 ExitCode.USAGE,
-                "cannot use the directory of the journal: dir=" + journal + " reason=" + Failures.describe(reason)
-                        + "; make it a directory with space that this user may write, or set journal.directory");
+                "cannot use the journal directory: dir=" + journal + " reason=" + Failures.describe(reason)
+                        + "; make sure that it is a writable directory with free space, or set journal.directory");
     }
 
     /**
@@ -181,33 +181,34 @@ public final class Gateways {
     public static void announce(
             final Gateway gateway, final Configuration configuration, final boolean hasKey, final Terminal terminal) {
         final RecoveryReport report = gateway.report();
-        terminal.say("gateway serves: journalId=" + String.format("%016x", report.journalId()) + " generation="
+        terminal.say("gateway started: journalId=" + String.format("%016x", report.journalId()) + " generation="
                 + report.generation() + " resources=" + report.resources() + " checkpoint="
                 + report.checkpointPosition() + " records=" + report.records() + " ms="
                 + TimeUnit.NANOSECONDS.toMillis(report.elapsedNs())
                 + (report.floor() == 0 ? "" : " floor=" + Shapes.token(report.floor())));
         final Cut cut = report.cut();
         if (cut != null) {
-            terminal.say("the journal was cut above what was synced, as a loss of power leaves it: file=" + cut.file()
-                    + " position=" + cut.position() + " reason: " + cut.reason() + " records=" + cut.salvaged()
-                    + "; it stays in that file, and a copy in the journal's aside/ where there is space");
+            terminal.say("truncated the journal's damaged, unsynced tail (typical after a power loss): file="
+                    + cut.file() + " position=" + cut.position() + " reason: " + cut.reason() + " records="
+                    + cut.salvaged() + "; the data remains in that file, and is copied to the journal's aside/"
+                    + " if there is space");
         }
         if (!hasKey) {
-            terminal.say("the gateway has no key: it trusts its clients, and whoever makes up a token can fence others;"
+            terminal.say("the gateway has no seal key: any client can forge a token and fence others;"
                     + " set seal.key.file");
         }
         terminal.say(
                 configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isPresent()
-                        ? "the gateway lets in who logs in"
-                        : "the gateway lets everybody in: nobody logs in; set gateway.credentials.file");
+                        ? "the gateway requires a login"
+                        : "gateway authentication is off: any client can connect;"
+                                + " set gateway.credentials.file to require a login");
     }
 
     private static void warnOfCopies(final Path journal, final Terminal terminal) {
         final FileSystemKind kind = FileSystemKind.below(journal);
         if (!kind.hasLastingInodes()) {
-            terminal.say(
-                    "on this file system a copy of the journal that is put back cannot be told from the journal: after"
-                            + " that, start once with --floor: dir=" + journal + " type=" + kind);
+            terminal.say("the gateway cannot detect a restored journal on this file system: dir=" + journal + " type="
+                    + kind + "; after a restore, start it once with --floor");
         }
     }
 
@@ -217,9 +218,10 @@ public final class Gateways {
         if (sessions > SessionLimits.DEFAULT.sessionsMax() && needed > heapLength / 4 * 3) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "so many sessions do not fit into the gateway's heap: " + Settings.GATEWAY_SESSIONS.name() + "="
+                    "the gateway's heap is too small for the session limit: " + Settings.GATEWAY_SESSIONS.name() + "="
                             + sessions + " needed=" + needed / MIB + "m heap=" + heapLength / MIB
-                            + "m; allow fewer, or more heap with FENCEGATE_JVM_ARGS=-Xmx" + needed / MIB * 2 + "m");
+                            + "m; lower the limit, or enlarge the heap with FENCEGATE_JVM_ARGS=-Xmx" + needed / MIB * 2
+                            + "m");
         }
     }
 
@@ -232,8 +234,8 @@ public final class Gateways {
         try {
             WarmUp.run(aeronDirectory, writes, JournalConfig.FREE_FLOOR_BYTES_DEFAULT);
         } catch (final UncheckedIOException | JournalForeignException unusable) {
-            terminal.say("the gateway starts cold, and its first writes take longer: reason="
-                    + Failures.describe(unusable) + "; it needs space on a local disk for temporary files: dir="
+            terminal.say("warm-up failed, so the first writes will be slower: reason=" + Failures.describe(unusable)
+                    + "; warm-up needs space on a local disk for temporary files: dir="
                     + System.getProperty("java.io.tmpdir"));
         }
     }
@@ -278,9 +280,10 @@ public final class Gateways {
         if (cause instanceof AeronException) {
             FailStop.stop(
                     ExitCode.LOST,
-                    "the media driver is gone, or this gateway stood still for longer than it waits: agent=" + agent
+                    "the media driver stopped, or the gateway was paused past the driver's timeout:" + " agent=" + agent
                             + " aeronDirectory=" + aeronDirectory
-                            + "; run fencegate driver, and start the gateway again: it goes on where its journal ends;",
+                            + "; make sure that fencegate driver is running and restart the gateway, which"
+                            + " recovers from its journal;",
                     cause);
         }
         FailStop.stop(ExitCode.IMPOSSIBLE, "agent=" + agent, cause);

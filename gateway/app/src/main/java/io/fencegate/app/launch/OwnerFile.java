@@ -33,8 +33,8 @@ public final class OwnerFile {
         } catch (final NoSuchFileException missing) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "there is no such file of credentials: file=" + file
-                            + "; make one with: fencegate credentials FILE add NAME");
+                    "no such credentials file: file=" + file
+                            + "; create one with: fencegate credentials FILE add NAME");
         } catch (final IOException unreadable) {
             throw new CommandException(
                     ExitCode.USAGE, "cannot read the credentials: file=" + file + " reason=" + reason(unreadable));
@@ -53,7 +53,7 @@ public final class OwnerFile {
             WholeFile.create(file, text);
         } catch (final FileAlreadyExistsException exists) {
             throw new CommandException(
-                    ExitCode.USAGE, "the file exists, and is not overwritten: file=" + file + "; choose another name");
+                    ExitCode.USAGE, "the file already exists: file=" + file + "; choose another name");
         } catch (final IOException unwritable) {
             throw new CommandException(
                     ExitCode.USAGE, "cannot write the file: file=" + file + " reason=" + reason(unwritable));

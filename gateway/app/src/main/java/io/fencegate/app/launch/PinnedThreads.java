@@ -55,20 +55,21 @@ final class PinnedThreads {
         final List<Integer> cores = configuration.get(setting);
         final String told = setting.name() + "=" + configuration.text(setting);
         if (cores.size() > names.size()) {
-            throw new ConfigurationException("there are more cores than threads: " + told + " threads=" + names);
+            throw new ConfigurationException(
+                    "more cores are listed than there are threads: " + told + " threads=" + names);
         }
         for (final int core : cores) {
             if (!processors.isPinnable().test(core)) {
-                throw new ConfigurationException("there is no such core for this process: core=" + core + " " + told
-                        + "; name others, or none: " + setting.name() + "=");
+                throw new ConfigurationException("the core is not available to this process: core=" + core + " " + told
+                        + "; choose other cores, or disable pinning with " + setting.name() + "=");
             }
         }
         final PinnedThreads threads = new PinnedThreads(told, names, cores, spinning);
         spinning.forEach((name, reason) -> {
             if (names.indexOf(name) >= cores.size()) {
-                throw new ConfigurationException("a thread that spins needs a core of its own: thread=" + name + " "
-                        + reason + " " + told + "; name its core in " + setting.name() + " (" + String.join(", ", names)
-                        + "), or let it back off: " + reason.substring(0, reason.indexOf('=')) + "=backoff");
+                throw new ConfigurationException("a spinning thread needs its own core: thread=" + name + " " + reason
+                        + " " + told + "; list its core in " + setting.name() + " (" + String.join(", ", names)
+                        + "), or set " + reason.substring(0, reason.indexOf('=')) + "=backoff");
             }
         });
         requireApart(threads, threads);
@@ -90,9 +91,9 @@ final class PinnedThreads {
                 final boolean isSame = some == others && i == j;
                 final boolean spins = some.spinning.containsKey(one) || others.spinning.containsKey(other);
                 if (!isSame && spins && some.cores.get(i).equals(others.cores.get(j))) {
-                    throw new ConfigurationException("no other thread can have the core of one that spins: core="
-                            + some.cores.get(i) + " threads=" + one + "," + other + " " + some.told
-                            + (some == others ? "" : " " + others.told));
+                    throw new ConfigurationException(
+                            "a spinning thread cannot share its core: core=" + some.cores.get(i) + " threads=" + one
+                                    + "," + other + " " + some.told + (some == others ? "" : " " + others.told));
                 }
             }
         }

@@ -66,7 +66,7 @@ public final class SealKeyFile {
         } catch (final FileAlreadyExistsException exists) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the file exists, and a key is never overwritten: file=" + file
+                    "the file already exists, and keys are never overwritten: file=" + file
                             + "; choose another name, or add a key to it with --append");
         } catch (final IOException unwritable) {
             throw new CommandException(
@@ -105,7 +105,7 @@ public final class SealKeyFile {
         if (entries.stream().allMatch(entry -> entry.isRetired || entry.key.fingerprint() == fingerprint)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "no key would be left: file=" + path + String.format(" fingerprint=%016x", fingerprint)
+                    "cannot retire the last key: file=" + path + String.format(" fingerprint=%016x", fingerprint)
                             + "; add another one first with: fencegate keygen --append '" + path + "'");
         }
         final List<String> retiring = entries.stream()
@@ -159,7 +159,7 @@ public final class SealKeyFile {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {
             throw new CommandException(
-                    ExitCode.USAGE, "there is no such key: file=" + path + "; make one with: fencegate keygen FILE");
+                    ExitCode.USAGE, "no such key file: file=" + path + "; create one with: fencegate keygen FILE");
         } catch (final IOException unreadable) {
             throw new CommandException(
                     ExitCode.USAGE, "cannot read the key: file=" + path + " reason=" + reason(unreadable));
@@ -175,13 +175,13 @@ public final class SealKeyFile {
             }
         }
         if (entries.stream().map(entry -> entry.key.fingerprint()).distinct().count() < entries.size()) {
-            throw new CommandException(ExitCode.USAGE, "the file holds a key twice: file=" + path);
+            throw new CommandException(ExitCode.USAGE, "duplicate key in the key file: file=" + path);
         }
         if (entries.stream().allMatch(Entry::isRetired)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the file holds no key: file=" + path + " reason="
-                            + (entries.isEmpty() ? "it is empty" : entries.size() + " retired, and no other one"));
+                    "the key file has no live key: file=" + path + " reason="
+                            + (entries.isEmpty() ? "it is empty" : "all keys are retired (" + entries.size() + ")"));
         }
         return entries;
     }
@@ -199,8 +199,7 @@ public final class SealKeyFile {
             return new Entry(SealKey.parse(digits), isRetired, line);
         } catch (final IllegalArgumentException noKey) {
             throw new CommandException(
-                    ExitCode.USAGE,
-                    "the file holds no key: file=" + path + " line=" + number + " reason=" + noKey.getMessage());
+                    ExitCode.USAGE, "invalid key: file=" + path + " line=" + number + " reason=" + noKey.getMessage());
         }
     }
 

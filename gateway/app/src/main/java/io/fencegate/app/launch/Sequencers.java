@@ -75,7 +75,7 @@ public final class Sequencers {
         final int nodes = members.size();
         if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
             throw new ConfigurationException(
-                    "nodes of one process share their cores and cannot spin: sequencer.idle=spin" + " nodes=" + nodes
+                    "nodes in one process share their cores and cannot spin: sequencer.idle=spin nodes=" + nodes
                             + "; use --nodes 1, or one process for each node");
         }
         final PinnedThreads threads = threads(configuration);
@@ -107,8 +107,7 @@ public final class Sequencers {
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
         } catch (final IllegalArgumentException wrong) {
-            throw new CommandException(
-                    ExitCode.USAGE, "cannot use the directory of the sequencer: " + wrong.getMessage());
+            throw new CommandException(ExitCode.USAGE, "cannot use the sequencer directory: " + wrong.getMessage());
         }
     }
 
@@ -156,8 +155,7 @@ public final class Sequencers {
         } catch (final IllegalArgumentException wrong) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the sequencer's configuration is wrong: " + wrong.getMessage()
-                            + "; see sequencer.members and --node");
+                    "invalid sequencer configuration: " + wrong.getMessage() + "; see sequencer.members and --node");
         }
     }
 
@@ -193,7 +191,8 @@ public final class Sequencers {
                 () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)), LEADER_TIMEOUT_MS, assembly)) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "the sequencer found no leader: nodes=" + nodes.size() + " waitedMs=" + LEADER_TIMEOUT_MS);
+                    "the sequencer did not elect a leader in time: nodes=" + nodes.size() + " waitedMs="
+                            + LEADER_TIMEOUT_MS);
         }
     }
 
@@ -206,7 +205,7 @@ public final class Sequencers {
                         .onProgress(
                                 node.memberId(),
                                 "member " + node.memberId() + " is still " + reported
-                                        + "; check that the other nodes run and can reach UDP ports "
+                                        + "; check that the other nodes are running and can reach UDP ports "
                                         + own.consensusPort() + "-" + own.archivePort() + " of " + own.host());
             }
         }
@@ -252,14 +251,14 @@ public final class Sequencers {
         if (members.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "sequencer.members is not set: a node needs to know them all, from node 0 on, as"
-                            + " --set sequencer.members=a:9000,b:9000,c:9000 or in the file of --config");
+                    "sequencer.members is not set: --node needs the addresses of all nodes, in order;"
+                            + " pass --set sequencer.members=a:9000,b:9000,c:9000 or set it in the --config file");
         }
         if (node < 0 || node >= members.size()) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "there is no such node: --node " + node + " nodes=" + members.size()
-                            + "; sequencer.members names them all, from node 0 on");
+                    "no such node: --node " + node + " nodes=" + members.size()
+                            + "; nodes are numbered from 0 in the order of sequencer.members");
         }
         final MemberEndpoints own = members.get(node);
         for (int port = own.ingressPort(); port < own.ingressPort() + MemberEndpoints.PORTS; port++) {
@@ -268,9 +267,10 @@ public final class Sequencers {
             } catch (final IOException taken) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "a port of this node cannot be used: node=" + node + " endpoint=" + own.host() + ":" + port
+                        "cannot bind a sequencer port: node=" + node + " endpoint=" + own.host() + ":" + port
                                 + " reason=" + taken.getMessage() + "; a node needs " + MemberEndpoints.PORTS
-                                + " UDP ports of this machine in a row, from that of sequencer.members on" + advice);
+                                + " consecutive UDP ports on this host, starting at its port in sequencer.members"
+                                + advice);
             }
         }
     }
@@ -278,8 +278,8 @@ public final class Sequencers {
     private static CommandException unusable(final Path directory, final UncheckedIOException reason) {
         return new CommandException(
                 ExitCode.USAGE,
-                "cannot use the directory of the sequencer: dir=" + directory + " reason=" + Failures.describe(reason)
-                        + "; make it a directory that this user may write, or choose another one with --dir");
+                "cannot use the sequencer directory: dir=" + directory + " reason=" + Failures.describe(reason)
+                        + "; make sure that it is a writable directory, or choose another one with --dir");
     }
 
     private static MemberEndpoints member(final String endpoint) {
@@ -305,8 +305,8 @@ public final class Sequencers {
             if (before != 0 && before != nodes) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "the sequencer in this directory has another number of nodes: directory=" + directory
-                                + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
+                        "the sequencer in this directory was created with a different number of nodes:" + " directory="
+                                + directory + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
                                 + " or another --dir");
             }
         } catch (final IOException unreadable) {

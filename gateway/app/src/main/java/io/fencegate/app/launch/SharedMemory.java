@@ -185,17 +185,17 @@ public final class SharedMemory {
             if (free < needed) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "no space in the shared-memory directory: dir=" + place + " needed=" + needed / MIB
-                                + "m free=" + free / MIB + "m drivers=" + aeronDirectories.size()
+                        "no space in the shared-memory directory: dir=" + place + " needed=" + needed / MIB + "m free="
+                                + free / MIB + "m drivers=" + aeronDirectories.size()
                                 + "; free some, enlarge it (mount -o remount,size=512m " + place
-                                + ", or docker run --shm-size=512m), or set memory.directory to another folder");
+                                + ", or docker run --shm-size=512m), or set memory.directory to another directory");
             }
         } catch (final IOException unusable) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "cannot use the shared-memory directory: dir=" + place + " reason="
                             + unusable.getClass().getSimpleName() + ": " + unusable.getMessage()
-                            + "; set memory.directory to another folder");
+                            + "; set memory.directory to another directory");
         }
     }
 
@@ -213,9 +213,10 @@ public final class SharedMemory {
                 || permissions(aeronDirectory).contains(PosixFilePermission.OTHERS_WRITE)) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "the media driver's folder is not ours alone, and would be emptied: dir=" + aeronDirectory
-                            + " ownerUid=" + owner + "; see who made it and remove it, or set memory.directory to a"
-                            + " folder that only you can write");
+                    "the media driver's path is not a private directory of this user, so it is" + " not reused: dir="
+                            + aeronDirectory + " ownerUid=" + owner
+                            + "; check who created it and remove it, or set memory.directory to a directory that"
+                            + " only you can write");
         }
     }
 
@@ -234,8 +235,8 @@ public final class SharedMemory {
         } catch (final IOException unusable) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot close the media driver's folder to others: dir=" + aeronDirectory + " reason="
-                            + unusable.getMessage() + "; set memory.directory to another folder");
+                    "cannot restrict access to the media driver's directory: dir=" + aeronDirectory + " reason="
+                            + unusable.getMessage() + "; set memory.directory to another directory");
         }
     }
 

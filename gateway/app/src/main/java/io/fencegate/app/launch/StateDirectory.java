@@ -88,7 +88,7 @@ public final class StateDirectory implements AutoCloseable {
             new JournalDirectory(journal).make();
         } catch (final IOException unusable) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot make the directory: dir=" + journal + " reason=" + unusable);
+                    ExitCode.USAGE, "cannot create the directory: dir=" + journal + " reason=" + unusable);
         }
     }
 
@@ -150,7 +150,7 @@ public final class StateDirectory implements AutoCloseable {
      */
     public static Path findJournal(final Path directory) {
         if (!Files.isDirectory(directory)) {
-            throw new CommandException(ExitCode.USAGE, "there is no such directory: dir=" + directory);
+            throw new CommandException(ExitCode.USAGE, "no such directory: dir=" + directory);
         }
         final Path inside = journal(directory);
         return Files.isDirectory(inside) ? inside : directory;
@@ -184,7 +184,7 @@ public final class StateDirectory implements AutoCloseable {
             channel.close();
         } catch (final IOException late) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot let a directory go: lock=" + lock + " reason=" + late.getMessage());
+                    ExitCode.USAGE, "cannot release the directory lock: lock=" + lock + " reason=" + late.getMessage());
         }
     }
 

@@ -12,8 +12,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "acquire",
         description = {
-            "Acquire the lease of a resource and print its ticket.",
-            "The lease stays until its time to live ends or it is released."
+            "Acquire a lease on a resource and print its ticket.",
+            "The lease lasts until it expires, is released or is revoked;"
+                    + " it is not renewed automatically. After two seconds of waiting, the position in the queue"
+                    + " is printed on standard error."
         },
         footer = {
             "",
@@ -21,9 +23,8 @@ import picocli.CommandLine.Command;
             "  $ T=$(fencegate acquire orders --ttl 20s --wait 1m)",
             "  $ echo hello | fencegate write orders --ticket \"$T\"",
             "",
-            "Exit codes: 0 granted; 1 refused: DENIED, WAIT_TIMED_OUT or a limit; 2 wrong usage; 3 the "
-                    + "sequencer was not reached; 128 and the signal that ended the wait. A wait that takes longer than two seconds tells its place in the "
-                    + "queue on standard error."
+            "Exit codes: 0 granted; 1 refused, for example DENIED or WAIT_TIMED_OUT; 2 invalid usage;"
+                    + " 3 sequencer unreachable; 128+N interrupted by signal N."
         })
 public final class AcquireCommand extends LeasingCommand {
     /**

@@ -42,14 +42,14 @@ final class CommandFile {
         if (found == null || !Files.exists(found)) {
             throw new CommandException(
                     ExitCode.COMMAND_NOT_FOUND,
-                    "CMD was not found, and no lease was taken: cmd=" + name
-                            + "; give a path, or a program of the PATH");
+                    "CMD was not found, and no lease was acquired: cmd=" + name
+                            + "; pass a path, or a program on the PATH");
         }
         if (!isProgram(found)) {
             throw new CommandException(
                     ExitCode.COMMAND_NOT_EXECUTABLE,
-                    "CMD is not executable, and no lease was taken: cmd=" + found + "; make it so with chmod +x, or run"
-                            + " it with its interpreter");
+                    "CMD is not executable, and no lease was acquired: cmd=" + found
+                            + "; use chmod +x, or run it with its interpreter");
         }
     }
 

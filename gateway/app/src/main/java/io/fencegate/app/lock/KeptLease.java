@@ -41,9 +41,9 @@ final class KeptLease implements LeaseListener {
     @Override
     public void onDanger(final Lease lease, final long remainingNs) {
         // Whoever waits for the terminal does not renew the lease.
-        terminal.sayAside("the lease is in danger: resource=" + lease.resource() + " remainingMs="
+        terminal.sayAside("the lease may expire soon: resource=" + lease.resource() + " remainingMs="
                 + TimeUnit.NANOSECONDS.toMillis(remainingNs)
-                + "; the sequencer has not confirmed it, and is asked again");
+                + "; the sequencer has not confirmed the renewal, retrying");
     }
 
     @Override

@@ -28,14 +28,19 @@ abstract class LeasingCommand extends CallCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the resource: UTF-8, 1 to 128 bytes.")
     private String name;
 
-    @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "30s", description = "Time to live, 50ms to 24h.")
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            description = "Time to live, 50ms to 24h. Default: ${DEFAULT-VALUE}.")
     private String ttl;
 
     @Option(
             names = "--wait",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "How long to wait for the lease while somebody else holds it; 0s: not at all.")
+            description = "How long to wait if another client holds the lease, up to 24h; 0s fails immediately."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String wait;
 
     private Duration timeToLive;
@@ -85,7 +90,7 @@ abstract class LeasingCommand extends CallCommand {
     }
 
     final void sayUnreleased(final RuntimeException reason) {
-        terminal().say("the lease was not released, and ends with its time: ttl=" + ttl + " " + reason.getMessage());
+        terminal().say("could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
     }
 
     /**
@@ -113,7 +118,7 @@ abstract class LeasingCommand extends CallCommand {
             }
             if (pending.place() != place) {
                 place = pending.place();
-                progress().now("waiting for the lease of resource=" + name + ", place " + place + " in the queue");
+                progress().now("waiting for the lease on resource=" + name + ", position " + place + " in the queue");
             }
             if (signals.isAny() && !isCancelled) {
                 pending.cancel();
@@ -128,7 +133,7 @@ abstract class LeasingCommand extends CallCommand {
     }
 
     final int endedBySignal(final PassedSignals signals) {
-        terminal().say("ended by a signal before " + purpose());
+        terminal().say("interrupted by a signal before " + purpose());
         return signals.exitCode();
     }
 

@@ -32,17 +32,21 @@ import picocli.CommandLine.Parameters;
         name = "lock",
         customSynopsis = "fencegate lock NAME [OPTIONS] -- CMD [ARGS...]",
         description = {
-            "Acquire the lease of a resource, run CMD while holding and renewing it, and release it when CMD ends.",
+            "Run a program while holding a lease.",
+            "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
             "",
-            "CMD has this command's standard streams, no other open files, and FENCEGATE_TICKET and FENCEGATE_TOKEN in its"
-                    + " environment: write takes the ticket from there. If the lease is lost, or could not be confirmed for its whole time to"
-                    + " live, CMD and everything that it started get SIGTERM, and SIGKILL after --grace.",
+            "CMD inherits the standard streams but no other open files."
+                    + " Its environment has FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default."
+                    + " If the lease is lost, or cannot be confirmed for a full time to live, CMD and its"
+                    + " descendants get SIGTERM, then SIGKILL after --grace.",
             "",
-            "SIGTERM, SIGINT and SIGHUP to this command are passed on to CMD (Ctrl-C reaches it by itself, since both"
-                    + " are of one process group; at a terminal a SIGINT from elsewhere is taken for that: send SIGTERM).",
+            "SIGTERM, SIGINT and SIGHUP are forwarded to CMD."
+                    + " At a terminal, Ctrl-C reaches CMD directly and SIGINT is not forwarded;"
+                    + " send SIGTERM from other processes.",
             "",
-            "When CMD exits, its remaining processes, daemons included, are ended the same way before the lease is released."
-                    + " They are also ended if this command is killed, or is paused until the lease runs out."
+            "When CMD exits, its remaining processes, daemons included, are terminated the same way"
+                    + " before the lease is released. They are also terminated if this command is killed, or is"
+                    + " paused until the lease expires."
         },
         footer = {
             "",
@@ -50,10 +54,10 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate lock orders --ttl 30s -- sh -c 'date | fencegate write orders'",
             "  ACCEPTED resource=orders token=3 (0/3) sequence=1 generation=1 position=7",
             "",
-            "Exit codes: that of CMD, or 128 and the signal that ended it; 126 CMD is not executable; "
-                    + "127 CMD was not found; 1 the lease was refused or lost; 2 wrong usage; 3 the sequencer was "
-                    + "not reached, or could not confirm the lease. A sentence on standard error tells the last "
-                    + "three from an exit code of CMD."
+            "Exit codes: CMD's own, or 128+N if signal N killed it; 126 CMD is not executable;"
+                    + " 127 CMD not found; 1 lease refused or lost; 2 invalid usage;"
+                    + " 3 sequencer unreachable, or lease not confirmed."
+                    + " When 1, 2 or 3 comes from lock rather than CMD, a message is printed on standard error."
         })
 public final class LockCommand extends LeasingCommand {
     /** CMD does without a gateway that takes longer to answer: it may have nothing to write there. */
@@ -68,7 +72,8 @@ public final class LockCommand extends LeasingCommand {
             names = "--grace",
             paramLabel = "TIME",
             defaultValue = "5s",
-            description = "How long CMD and its processes have between SIGTERM and SIGKILL.")
+            description =
+                    "Time between SIGTERM and SIGKILL for CMD and its descendants. Default:" + " ${DEFAULT-VALUE}.")
     private String grace;
 
     private Duration graceTime;
@@ -89,9 +94,8 @@ public final class LockCommand extends LeasingCommand {
         CommandFile.check(command.get(0), terminal().environment().getOrDefault("PATH", ""));
         if (!ProcessCalls.load()) {
             terminal()
-                    .say(
-                            "processes whose parent has exited will not be ended with the lease: that needs 64-bit Linux and"
-                                    + " native code; " + NativeDirectory.REMEDY);
+                    .say("orphaned processes will not be terminated when the lease ends:"
+                            + " that needs 64-bit Linux and native code; " + NativeDirectory.REMEDY);
         }
     }
 
@@ -127,7 +131,7 @@ public final class LockCommand extends LeasingCommand {
             unopened = healed.equals(lease) ? null : tryOpen(client, kept, signals);
         }
         if (unopened != null) {
-            terminal().say("the gateway did not open the resource before CMD starts: " + unopened.getMessage());
+            terminal().say("could not open the resource at the gateway before starting CMD: " + unopened.getMessage());
         }
         return kept;
     }
@@ -153,19 +157,25 @@ public final class LockCommand extends LeasingCommand {
         try {
             final Lease healed = client.healer().heal(lease.grant(), fenced);
             terminal()
-                    .say(
-                            "the sequencer was built anew and had forgotten its tokens; the lease was released and acquired"
-                                    + " again: resource=" + name() + " token=" + Shapes.token(healed.token()));
+                    .say(refusalCause(fenced) + "; the lease was released and acquired again: resource=" + name()
+                            + " token=" + Shapes.token(healed.token()));
             return healed;
         } catch (final LeaseLostException lost) {
             throw lost;
         } catch (final LeaseRefusedException unproven) {
             terminal()
-                    .say("the gateway refuses this lease's token, and the lease could not be healed: "
-                            + fenced.getMessage() + "; reason: " + unproven.getMessage()
-                            + "; an operator tells the sequencer, with fencegate raise-floor " + fenced.fenceToken());
+                    .say(refusalCause(fenced) + ", and the lease could not be acquired again: " + fenced.details()
+                            + "; reason: " + unproven.details()
+                            + "; writes will be refused: have an operator run fencegate raise-floor "
+                            + fenced.fenceToken() + ", then run this command again");
             return lease;
         }
+    }
+
+    private static String refusalCause(final FencedException fenced) {
+        return fenced.fenceClientId() == 0
+                ? "the lease's token is below the gateway's token floor, which was set with --floor"
+                : "the gateway has already seen this token or a higher one, as happens after a sequencer rebuild";
     }
 
     /**
@@ -193,8 +203,7 @@ public final class LockCommand extends LeasingCommand {
                 ExitCode.NOT_REACHABLE,
                 "CMD was not started, because the sequencer took too long to confirm the lease: resource=" + name()
                         + " ttlMs=" + timeToLive().toMillis() + " roundTripMs="
-                        + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
-                        + "; give a --ttl that is longer than a round trip",
+                        + TimeUnit.NANOSECONDS.toMillis(roundTripNs) + "; use a --ttl that is longer than a round trip",
                 new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 
@@ -221,7 +230,7 @@ public final class LockCommand extends LeasingCommand {
             hasEnded = renewUntilExit(client, kept, process);
         } finally {
             ending = process.stop();
-            report(hasEnded ? "what CMD left running" : "CMD", ending);
+            report(hasEnded ? "the rest of CMD's process tree" : "CMD", ending);
         }
         if (hasEnded && ending != ProcessTree.Ending.SURVIVED) {
             release(client, kept);
@@ -229,7 +238,7 @@ public final class LockCommand extends LeasingCommand {
             kept.keeper().close();
         }
         if (kept.isLost()) {
-            throw lost(kept.loss(), hasEnded ? "before CMD did" : "while CMD ran");
+            throw lost(kept.loss(), hasEnded ? "before CMD exited" : "while CMD was running");
         }
         if (!hasEnded) {
             throw unconfirmed();
@@ -259,7 +268,7 @@ public final class LockCommand extends LeasingCommand {
                             + " and for processes that hang in I/O");
         } else if (ending != ProcessTree.Ending.EMPTY) {
             terminal()
-                    .say(what + " was ended with SIGTERM"
+                    .say(what + " was terminated with SIGTERM"
                             + (ending == ProcessTree.Ending.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
         }
     }
@@ -305,8 +314,8 @@ public final class LockCommand extends LeasingCommand {
     private CommandException unconfirmed() {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "the lease could not be confirmed for its whole time to live, and somebody else may hold it: resource="
-                        + name() + " ttl=" + ttl() + "; is the sequencer reachable?",
+                "the lease could not be confirmed for a full time to live, so another client may"
+                        + " hold it: resource=" + name() + " ttl=" + ttl() + "; check that the sequencer is reachable",
                 new JsonObject().put("verdict", "UNCONFIRMED").put("resource", name()));
     }
 }

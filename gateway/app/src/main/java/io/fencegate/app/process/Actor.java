@@ -44,8 +44,8 @@ public record Actor(ChildProcess process, Facts ready) {
         if (!answer.word().equals(word)) {
             throw new CommandException(
                     ExitCode.VIOLATION,
-                    "the story broke off: " + process.name() + " was told to " + order.word() + " and answered "
-                            + answer.describe() + " where " + word + " was due");
+                    "the scenario failed: " + process.name() + " responded to " + order.word() + " with "
+                            + answer.describe() + "; expected " + word);
         }
         return answer;
     }

@@ -130,7 +130,7 @@ public final class ChildProcess implements AutoCloseable {
             input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
             input.flush();
         } catch (final IOException gone) {
-            throw lost("it does not listen: " + gone.getMessage());
+            throw lost("cannot write to its standard input: " + gone.getMessage());
         }
     }
 
@@ -145,7 +145,7 @@ public final class ChildProcess implements AutoCloseable {
         try {
             final String line = lines.poll(timeoutMs, TimeUnit.MILLISECONDS);
             if (line == null) {
-                throw lost("it said nothing for " + timeoutMs + " ms");
+                throw lost("no output for " + timeoutMs + " ms");
             }
             if (line.equals(END)) {
                 lines.add(END);
@@ -154,7 +154,7 @@ public final class ChildProcess implements AutoCloseable {
             return line;
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw lost("its starter was interrupted");
+            throw lost("interrupted while waiting for it");
         }
     }
 
@@ -196,7 +196,7 @@ public final class ChildProcess implements AutoCloseable {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_TIMEOUT_SECONDS);
         while (!isStopped()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw lost("it does not stop after kill -STOP");
+                throw lost("it did not stop after kill -STOP");
             }
             LockSupport.parkNanos(STOP_POLL_INTERVAL_NS);
         }
@@ -296,7 +296,7 @@ public final class ChildProcess implements AutoCloseable {
     private String lastWords() {
         try {
             final List<String> said = Files.readAllLines(log);
-            return said.isEmpty() ? "" : "; its last words: " + said.get(said.size() - 1);
+            return said.isEmpty() ? "" : "; last log line: " + said.get(said.size() - 1);
         } catch (final IOException unreadable) {
             return "";
         }

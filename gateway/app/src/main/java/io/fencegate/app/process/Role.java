@@ -21,6 +21,6 @@ public record Role(ChildProcess process, String ready) {
                 return part.substring(setting.name().length() + 1);
             }
         }
-        throw new IllegalStateException("not told: setting=" + setting.name() + " ready=" + ready);
+        throw new IllegalStateException("missing from the READY line: setting=" + setting.name() + " ready=" + ready);
     }
 }

@@ -51,13 +51,14 @@ public final class Stage implements AutoCloseable {
             try (Stream<Path> entries = Files.list(keep)) {
                 if (entries.findAny().isPresent()) {
                     throw new CommandException(
-                            ExitCode.USAGE, "the folder is not empty: --keep " + keep + "; name a new one");
+                            ExitCode.USAGE,
+                            "the directory is not empty: --keep " + keep + "; choose a new or empty one");
                 }
             }
             return new Stage(keep.toAbsolutePath().normalize(), true);
         } catch (final IOException unusable) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot use the folder: dir=" + keep + " reason=" + unusable.getMessage());
+                    ExitCode.USAGE, "cannot use the directory: dir=" + keep + " reason=" + unusable.getMessage());
         }
     }
 
@@ -155,7 +156,8 @@ public final class Stage implements AutoCloseable {
     private ChildProcess start(
             final String name, final List<String> flags, final List<String> main, final List<ChildProcess> group) {
         if (cleared) {
-            throw new CommandException(ExitCode.NOT_REACHABLE, "nothing more is started here: dir=" + directory);
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE, "cannot start a process during shutdown: dir=" + directory);
         }
         final ChildProcess process = ChildProcess.start(name, directory.resolve("log"), flags, main);
         group.add(process);
@@ -185,7 +187,7 @@ public final class Stage implements AutoCloseable {
             }
         } catch (final IOException stays) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot remove the folder: dir=" + directory + " reason=" + stays.getMessage());
+                    ExitCode.USAGE, "cannot remove the directory: dir=" + directory + " reason=" + stays.getMessage());
         }
     }
 }

@@ -27,10 +27,13 @@ import picocli.CommandLine.Parameters;
 /** {@code credentials FILE [add|remove NAME]}: who may log in at sequencer and gateway. */
 @Command(
         name = "credentials",
-        description = "List who may log in, add somebody with a new secret, or remove somebody. The file is the same"
-                + " on every node of the sequencer (sequencer.credentials.file), and serves gateways too"
-                + " (gateway.credentials.file). It is looked at once a second: a change counts from the next login on,"
-                + " and closes no open session. It holds what verifies the secrets, not the secrets.",
+        description = {
+            "List, add or remove principals in a credentials file.",
+            "Use the same file on every sequencer node (sequencer.credentials.file);"
+                    + " gateways can use it too (gateway.credentials.file)."
+                    + " Servers check it for changes once a second. A change applies to new logins and does not"
+                    + " close open sessions. The file stores verifiers, not secrets."
+        },
         footer = {
             "",
             "Examples:",
@@ -38,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "  added=alice file=nodes.credentials client=alice.login",
             "  $ fencegate acquire orders --credentials alice.login",
             "",
-            "Exit codes: 0 done; 2 wrong usage, or a file cannot be read or written, or others may use it."
+            "Exit codes: 0 success; 2 invalid usage, or a file is unreadable, unwritable or accessible"
+                    + " to other users."
         })
 public final class CredentialsCommand implements Callable<Integer> {
     /** How slow the first step of a login is, at the client: slow where somebody may have thought the secret up. */
@@ -54,26 +58,36 @@ public final class CredentialsCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The file of credentials.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Credentials file; add creates it if needed.")
     private Path file;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "add or remove; none: list.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ACTION",
+            description =
+                    "add or remove. Adding an existing principal replaces its secret. Omit to list the principals.")
     private String action;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "Name of the principal.")
     private String name;
 
-    @Option(names = "--client", paramLabel = "FILE", description = "New file for the client: its name and secret.")
+    @Option(
+            names = "--client",
+            paramLabel = "FILE",
+            description = "Write the client's name and secret to this new file."
+                    + " Without it, a generated secret is printed.")
     private Path client;
 
     @Option(
             names = "--prefix",
             paramLabel = "PREFIX",
-            description = "At gateways, names that begin so and no others; '': all. The sequencer has rules for that"
-                    + " (sequencer access). Default: as before, and all for a new principal.")
+            description = "At gateways, restrict the principal to resources whose names start with PREFIX;"
+                    + " '' allows all. For the sequencer, use sequencer access. Default:"
+                    + " unchanged, or all resources for a new principal.")
     private String prefix;
 
-    @Option(names = "--stdin", description = "Read the secret from standard input, instead of making one.")
+    @Option(names = "--stdin", description = "Read the secret from standard input instead of generating one.")
     private boolean stdin;
 
     /**
@@ -118,7 +132,9 @@ public final class CredentialsCommand implements Callable<Integer> {
         final CredentialBook book = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
         if (book.names().size() >= CredentialBook.PRINCIPALS_MAX && !book.knows(principal)) {
             throw new CommandException(
-                    ExitCode.USAGE, "the file holds as many as it may: max=" + CredentialBook.PRINCIPALS_MAX);
+                    ExitCode.USAGE,
+                    "the file already has the maximum number of principals: max=" + CredentialBook.PRINCIPALS_MAX
+                            + "; remove one first");
         }
         final SecureRandom random = new SecureRandom();
         final String secret = stdin ? read() : HexFormat.of().formatHex(drawn(random, SECRET_BYTES));
@@ -163,14 +179,15 @@ public final class CredentialsCommand implements Callable<Integer> {
     private void remove(final Principal principal) {
         final CredentialBook book = Admissions.read(file);
         if (!book.knows(principal)) {
-            throw new CommandException(ExitCode.USAGE, "nobody has that name: name=" + principal.name());
+            throw new CommandException(ExitCode.USAGE, "no such principal: name=" + principal.name());
         }
         final CredentialBook rest = book.without(principal);
         if (rest.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "nobody would be left, and no role would start with such a file: name=" + principal.name()
-                            + "; to let everybody in, leave its setting out");
+                    "cannot remove the last principal: name=" + principal.name()
+                            + "; to turn authentication off, unset sequencer.credentials.file and"
+                            + " gateway.credentials.file");
         }
         OwnerFile.replace(file, rest.format(OwnerFile.read(file)));
         terminal.print(
@@ -194,7 +211,7 @@ public final class CredentialsCommand implements Callable<Integer> {
 
     private static void checked(final Principal principal, final String secret) {
         if (secret.chars().anyMatch(Character::isISOControl)) {
-            throw new CommandException(ExitCode.USAGE, "a secret is one line without control characters");
+            throw new CommandException(ExitCode.USAGE, "a secret must be one line without control characters");
         }
         try {
             Login.of(principal.name(), secret);

@@ -24,15 +24,17 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "doctor",
         description = {
-            "Check this machine for what matters most to Fencegate, and name the command that mends each.",
-            "Exit code 1 if the profile cannot work here."
+            "Check this host's configuration and suggest fixes.",
+            "Checks the JVM, CPUs, memory, socket buffers and journal volume against the selected"
+                    + " profile. Changes nothing."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate doctor --profile server",
             "",
-            "Exit codes: 0 it can work; 1 it cannot; 2 wrong usage."
+            "Exit codes: 0 no check failed (warnings are possible);"
+                    + " 1 the profile cannot run on this host; 2 invalid usage."
         })
 public final class DoctorCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -75,7 +77,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 terminal.print(String.format("%-4s  %-16s  %s", finding.health(), finding.check(), finding.found()));
                 if (finding.health() != Health.OK) {
                     terminal.print("      why:  " + finding.why());
-                    terminal.print("      mend: " + finding.mend());
+                    terminal.print("      fix:  " + finding.mend());
                 }
             }
         }

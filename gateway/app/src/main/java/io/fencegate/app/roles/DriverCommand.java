@@ -15,14 +15,17 @@ import picocli.CommandLine.Command;
 /** {@code driver}: moves messages. */
 @Command(
         name = "driver",
-        description = "Run a media driver, which a gateway and its clients on this machine share, until Ctrl-C.",
+        description = {
+            "Run an Aeron media driver.",
+            "A gateway and its clients on this host share the driver. Runs until Ctrl-C or SIGTERM."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate driver --dir /var/lib/fencegate",
             "",
-            "Exit codes: 0 ended by Ctrl-C or SIGTERM; 2 wrong usage or configuration, no space in "
-                    + "memory, a directory in use; 5 stopped by an impossible state."
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
+                    + " shared memory, or directory in use; 5 internal error."
         })
 public final class DriverCommand extends RoleCommand {
     /**

@@ -13,8 +13,10 @@ final class FloorOption {
     @Option(
             names = "--floor",
             paramLabel = "TOKEN",
-            description = "For a gateway whose journal is gone or restored from a backup: no token below this one opens"
-                    + " anything here any more. 0 for a gateway that is really new. It is remembered, and never falls.")
+            description = "Token floor: refuse all tokens below TOKEN, for every resource."
+                    + " Required once after the journal was lost or restored from a backup;"
+                    + " use a newly issued token. Use 0 for a new gateway."
+                    + " The floor is stored and never decreases.")
     private String token;
 
     /** What was told. @return {@link Floor#UNTOLD} without the option */

@@ -18,15 +18,18 @@ import picocli.CommandLine.Mixin;
 /** {@code gateway}: takes fenced writes. */
 @Command(
         name = "gateway",
-        description = "Run a gateway with the media driver of the same --dir (or aeron.dir), until Ctrl-C.",
+        description = {
+            "Run a gateway, which checks tokens and journals writes.",
+            "Needs a running media driver with the same --dir (or aeron.dir)." + " Runs until Ctrl-C or SIGTERM."
+        },
         footer = {
             "",
-            "Example, beside a driver of the same --dir; the first time only with --floor:",
+            "Example of a first start (omit --floor afterwards):",
             "  $ fencegate gateway --dir /var/lib/fencegate --config gateway.properties --floor 0",
             "",
-            "Exit codes: 0 ended by Ctrl-C or SIGTERM; 2 wrong usage or configuration, no space in "
-                    + "memory, a directory in use; 4 the journal is damaged; 5 stopped by an impossible state or a "
-                    + "failed sync; 6 the media driver is not there, or was lost."
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
+                    + " shared memory, or directory in use; 4 the journal is damaged;"
+                    + " 5 internal error or failed disk sync; 6 media driver not running or lost."
         })
 public final class GatewayCommand extends RoleCommand {
     @Mixin

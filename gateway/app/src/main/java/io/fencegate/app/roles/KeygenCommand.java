@@ -18,9 +18,11 @@ import picocli.CommandLine.Parameters;
 /** {@code keygen FILE}: makes a key for the seals. */
 @Command(
         name = "keygen",
-        description = "Make a key for the seals: a new file that only its owner may read."
-                + " Sequencer and gateway share it (seal.key.file). A file may hold several keys while one replaces"
-                + " another: see sequencer keys.",
+        description = {
+            "Create, add or retire a seal key in a key file.",
+            "The file is readable only by its owner. The sequencer and its gateways share it"
+                    + " (seal.key.file). It holds several keys during a rotation: see sequencer keys."
+        },
         footer = {
             "",
             "Example:",
@@ -29,7 +31,8 @@ import picocli.CommandLine.Parameters;
             "  $ fencegate keygen --append seal.key",
             "  $ fencegate keygen --retire 3b8f0c3a5d1e9f27 seal.key",
             "",
-            "Exit codes: 0 made; 2 wrong usage, or the file is there already, has no such key, or cannot be written."
+            "Exit codes: 0 success; 2 invalid usage, or the file already exists, lacks the given key or"
+                    + " cannot be written."
         })
 public final class KeygenCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -37,16 +40,16 @@ public final class KeygenCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--append", description = "Add a new key to a file that is there: the newest.")
+    @Option(names = "--append", description = "Add a new key to an existing file.")
     private boolean append;
 
     @Option(
             names = "--retire",
             paramLabel = "FINGERPRINT",
-            description = "Mark a key of a file that is there: gateways take it no more.")
+            description = "Mark a key in an existing file as retired, so that gateways stop accepting its seals.")
     private String retire;
 
-    @Parameters(paramLabel = "FILE", description = "The new file, or with --append and --retire one that is there.")
+    @Parameters(paramLabel = "FILE", description = "Key file to create, or to change with --append or --retire.")
     private Path file;
 
     /**
@@ -74,8 +77,7 @@ public final class KeygenCommand implements Callable<Integer> {
     private String change() {
         if (append && retire != null) {
             throw new CommandException(
-                    ExitCode.USAGE,
-                    "--append and --retire are two steps: give one of them; see: fencegate keygen --help");
+                    ExitCode.USAGE, "--append and --retire cannot be combined; see: fencegate keygen --help");
         }
         if (retire != null) {
             final long fingerprint = Shapes.parseFingerprint(retire);

@@ -32,7 +32,7 @@ public abstract class RoleCommand implements Callable<Integer> {
     @Mixin
     private ConfigurationOptions options;
 
-    @Option(names = "--attached", hidden = true, description = "End when standard input ends.")
+    @Option(names = "--attached", hidden = true, description = "Exit when standard input is closed.")
     private boolean attached;
 
     /**
@@ -93,12 +93,12 @@ public abstract class RoleCommand implements Callable<Integer> {
             ready(launched(configuration, assembly));
             lifetime.await();
         } catch (final Assembly.EndedException ended) {
-            terminal.say(role + " was ended while it started, and has closed what it had begun");
+            terminal.say(role + " was stopped during start-up");
         }
     }
 
     private Endpoints launched(final Configuration configuration, final Assembly assembly) {
-        final Progress progress = Progress.begin(terminal, role + " starts, and is not ready yet");
+        final Progress progress = Progress.begin(terminal, role + " is still starting");
         try {
             return launch(configuration, options.directory(terminal), assembly);
         } finally {

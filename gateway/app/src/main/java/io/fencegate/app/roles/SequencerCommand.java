@@ -21,24 +21,25 @@ import picocli.CommandLine.Option;
 /** {@code sequencer}: grants leases. */
 @Command(
         name = "sequencer",
-        description = "Run a sequencer until Ctrl-C: all its nodes in this process, or one of them (--node).",
+        description = {
+            "Run or administer the sequencer, which grants leases.",
+            "Without a subcommand, runs all nodes of the Raft cluster in this process, or one node with"
+                    + " --node, until Ctrl-C or SIGTERM."
+        },
         footer = {
             "",
             "Example, on the first of three machines:",
             "  $ fencegate sequencer --node 0 --set sequencer.members=a:9000,b:9000,c:9000",
             "",
-            "Exit codes: 0 ended by Ctrl-C or SIGTERM; 2 wrong usage or configuration, a key that is missing, no space in "
-                    + "memory, a directory in use; 3 no leader was found; 4 a stored file is damaged; "
-                    + "5 stopped by an impossible state; 6 the cluster was lost."
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
+                    + " not enough shared memory, or directory in use; 3 no leader elected;"
+                    + " 4 a stored file is damaged; 5 internal error; 6 the cluster was lost."
         })
 public final class SequencerCommand extends RoleCommand {
-    @Option(
-            names = "--node",
-            paramLabel = "I",
-            description = "Run only this node of a deployed sequencer, from 0; sequencer.members names them all.")
+    @Option(names = "--node", paramLabel = "I", description = "Run only node I, counting from 0 in sequencer.members.")
     private Integer node;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Nodes: 1, 3 (default) or 5.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
     private String nodes;
 
     /**

@@ -25,20 +25,22 @@ import picocli.CommandLine.Option;
 /** {@code up}: the whole system in one process. */
 @Command(
         name = "up",
-        description = "Run the whole system in this process until Ctrl-C: sequencer, media driver and gateway."
-                + " The other commands find it through its folder (--dir).",
+        description = {
+            "Run a sequencer, media driver and gateway in one process.",
+            "Runs until Ctrl-C or SIGTERM. Other commands find it through its data directory (--dir)."
+        },
         footer = {
             "",
-            "Example, and then in another terminal:",
+            "Example (run the second command in another terminal):",
             "  $ fencegate up",
             "  $ fencegate acquire orders",
             "",
-            "Exit codes: 0 ended by Ctrl-C or SIGTERM; 2 wrong usage or configuration, no space in "
-                    + "memory, a directory in use; 3 no leader was found; 4 a stored file is damaged; 5 stopped by "
-                    + "an impossible state or a failed sync; 6 the cluster was lost."
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
+                    + " shared memory, or directory in use; 3 no leader elected; 4 a stored file is damaged;"
+                    + " 5 internal error or failed disk sync; 6 the cluster was lost."
         })
 public final class UpCommand extends RoleCommand {
-    @Option(names = "--nodes", paramLabel = "N", description = "Nodes of the sequencer: 1, 3 (default) or 5.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
     private String nodes;
 
     @Mixin

@@ -69,6 +69,7 @@ final class MetricsServer implements AutoCloseable {
         final Map<String, List<InfoDataPointSnapshot>> infos = new TreeMap<>();
         final Map<String, List<CounterDataPointSnapshot>> counters = new TreeMap<>();
         final Map<String, List<GaugeDataPointSnapshot>> gauges = new TreeMap<>();
+        final Map<String, String> help = new TreeMap<>();
         for (final RoleStat role : roles) {
             final Labels labels = role.name().isEmpty() ? Labels.EMPTY : Labels.of("name", role.name());
             final String prefix = PREFIX + role.role() + "_";
@@ -76,11 +77,12 @@ final class MetricsServer implements AutoCloseable {
                 final Labels point = member.isEmpty()
                         ? labels
                         : labels.merge(Labels.of(LABEL_BY_GROUP.getOrDefault(counter, "verdict"), member));
+                final String name = prefix + snakeCase(counter);
+                help.put(name, MetricHelp.of(role.role(), counter));
                 if (isRising) {
-                    points(counters, prefix + snakeCase(counter))
-                            .add(new CounterDataPointSnapshot(value, point, null, 0));
+                    points(counters, name).add(new CounterDataPointSnapshot(value, point, null, 0));
                 } else {
-                    points(gauges, prefix + snakeCase(counter)).add(new GaugeDataPointSnapshot(value, point, null));
+                    points(gauges, name).add(new GaugeDataPointSnapshot(value, point, null));
                 }
             });
             Labels texts = labels;
@@ -91,11 +93,11 @@ final class MetricsServer implements AutoCloseable {
         }
         final MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
         infos.forEach((name, points) ->
-                snapshots.metricSnapshot(new InfoSnapshot(new MetricMetadata(name, "What it is."), points)));
+                snapshots.metricSnapshot(new InfoSnapshot(new MetricMetadata(name, MetricHelp.INFO), points)));
         counters.forEach((name, points) ->
-                snapshots.metricSnapshot(new CounterSnapshot(new MetricMetadata(name, "Since its start."), points)));
+                snapshots.metricSnapshot(new CounterSnapshot(new MetricMetadata(name, help.get(name)), points)));
         gauges.forEach((name, points) ->
-                snapshots.metricSnapshot(new GaugeSnapshot(new MetricMetadata(name, "Now."), points)));
+                snapshots.metricSnapshot(new GaugeSnapshot(new MetricMetadata(name, help.get(name)), points)));
         return snapshots.build();
     }
 

@@ -127,7 +127,7 @@ final class NodeCounters implements CountersFile.Visitor {
             case SequencerCountersDescriptor.MEMBERS_HEARD_TYPE_ID -> node.put("membersHeard", value);
             case SequencerCountersDescriptor.STRANGERS_HEARD_TYPE_ID -> node.put("strangersHeard", value);
             case SequencerCountersDescriptor.ERRORS_TYPE_ID -> node.put("errors", value);
-            default -> throw new IllegalStateException("no counter of a sequencer: typeId=" + typeId);
+            default -> throw new IllegalStateException("unknown sequencer counter: typeId=" + typeId);
         }
     }
 }

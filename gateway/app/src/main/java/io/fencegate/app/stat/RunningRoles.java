@@ -187,6 +187,6 @@ final class RunningRoles {
                 ExitCode.USAGE,
                 "cannot read the counters: aeronDirectory=" + aeronDirectory + " reason="
                         + reason.getClass().getSimpleName() + ": " + reason.getMessage()
-                        + "; run this as the user that runs the role, and with its version of Fencegate");
+                        + "; run this as the user that runs the server, and with the same version of Fencegate");
     }
 }

@@ -19,9 +19,11 @@ import picocli.CommandLine.Parameters;
 /** {@code stat}: live counters. */
 @Command(
         name = "stat",
-        description =
-                "Print the live counters of the gateway, media driver and sequencer nodes that run on this machine,"
-                        + " by reading their mapped files: they do not notice.",
+        description = {
+            "Print live counters, or serve them to Prometheus.",
+            "Reads the memory-mapped counters of the gateway, media driver and sequencer nodes"
+                    + " on this host. Sends them no requests."
+        },
         footer = {
             "",
             "Example:",
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
             "  gateway          answers ACCEPTED                 12",
             "  $ fencegate stat --metrics 9464",
             "",
-            "Exit codes: 0 done; 2 wrong usage, or the counters cannot be read; 3 nothing runs here."
+            "Exit codes: 0 success; 2 invalid usage, or the counters cannot be read;"
+                    + " 3 no matching server is running on this host."
         })
 public final class StatCommand implements Callable<Integer> {
     private static final String ROW = "%-16s  %-40s  %24s";
@@ -48,18 +51,17 @@ public final class StatCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ROLE",
             arity = "0..1",
-            description = "Only this role: gateway, driver or sequencer. Default: all.")
+            description = "Show only this role: gateway, driver or sequencer. Default: all.")
     private String role;
 
-    @Option(names = "--all", description = "Print counters that stand at zero too.")
+    @Option(names = "--all", description = "Include counters that are zero.")
     private boolean zeros;
 
     @Option(
             names = "--metrics",
             paramLabel = "[HOST:]PORT",
-            description =
-                    "Print nothing, and serve the counters to Prometheus under /metrics until Ctrl-C. Default of HOST:"
-                            + " localhost.")
+            description = "Serve the counters to Prometheus at /metrics until Ctrl-C, instead of printing"
+                    + " them. HOST defaults to localhost.")
     private String metrics;
 
     /**
@@ -89,7 +91,7 @@ public final class StatCommand implements Callable<Integer> {
         final InetSocketAddress address = port < 0 || port > PORT_MAX ? null : new InetSocketAddress(host, port);
         if (address == null || address.isUnresolved()) {
             throw new CommandException(
-                    ExitCode.USAGE, "no such address: --metrics " + text + "; expected [HOST:]PORT, for example 9464");
+                    ExitCode.USAGE, "invalid address: --metrics " + text + "; expected [HOST:]PORT, for example 9464");
         }
         return address;
     }

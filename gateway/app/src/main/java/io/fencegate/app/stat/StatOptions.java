@@ -34,7 +34,7 @@ final class StatOptions {
             paramLabel = "TIME",
             arity = "0..1",
             fallbackValue = "1s",
-            description = "Read again after this time (1s), until Ctrl-C.")
+            description = "Repeat at this interval (1s if TIME is omitted) until Ctrl-C.")
     private String interval;
 
     /** Whether a program reads the output. @return true with --json */
@@ -91,14 +91,14 @@ final class StatOptions {
             final InetSocketAddress address) {
         if (interval != null || output.json() || configuration.printOnly()) {
             throw new CommandException(
-                    ExitCode.USAGE, "--metrics prints nothing: leave out --watch, --json and --print-config");
+                    ExitCode.USAGE, "--metrics cannot be combined with --watch, --json or --print-config");
         }
         final Path directory = configuration.directory(terminal);
         final Configuration settings = settings(terminal, directory);
         try (Lifetime lifetime = Lifetime.begin();
                 MetricsServer server =
                         MetricsServer.start(address, () -> reader.apply(RunningRoles.of(settings, directory)))) {
-            terminal.say("metrics are served: http://" + address.getHostString() + ":" + server.port() + "/metrics");
+            terminal.say("serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
             lifetime.await();
         } catch (final IOException unusable) {
             throw new CommandException(
@@ -121,8 +121,8 @@ final class StatOptions {
         if (roles.isEmpty()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    "nothing of this system runs on this machine: dir=" + directory
-                            + "; start it with: fencegate up, or name a running one with --dir or --config");
+                    "no matching server is running on this host: dir=" + directory
+                            + "; start one with: fencegate up, or select a running system with --dir or --config");
         }
         return roles;
     }

@@ -13,17 +13,19 @@ import picocli.CommandLine.Mixin;
 /** {@code sequencer status}: how the nodes that run here are. */
 @Command(
         name = "status",
-        description =
-                "Print role, readiness, term, applied against committed position, leases, limits and live keys of the"
-                        + " sequencer nodes that run on this machine, by reading their mapped files.",
+        description = {
+            "Show the state of the sequencer nodes on this host.",
+            "Prints each node's role, readiness, term, committed and applied positions, lease"
+                    + " count, limits and live keys, read from its memory-mapped counters."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate sequencer status",
             "  $ fencegate sequencer status --watch 5s --json",
             "",
-            "Exit codes: 0 done; 2 wrong usage, or the counters cannot be read; 3 no node runs here, or one is "
-                    + "not ready."
+            "Exit codes: 0 success; 2 invalid usage, or the counters cannot be read;"
+                    + " 3 no node is running on this host, or one is not ready."
         })
 public final class StatusCommand implements Callable<Integer> {
     private static final String ROW = "%-4s  %-9s  %-9s  %5s  %11s  %11s  %6s  %8s  %8s  %8s  %8s  %8s";
@@ -121,6 +123,6 @@ public final class StatusCommand implements Callable<Integer> {
                 .filter(node -> node.text("nodeRole").equals("LEADER"))
                 .map(node -> node.name().replace("node", ""))
                 .collect(Collectors.joining(", "));
-        return leaders.isEmpty() ? "leader: none of the nodes that run here" : "leader: node " + leaders;
+        return leaders.isEmpty() ? "leader: none on this host" : "leader: node " + leaders;
     }
 }

@@ -163,11 +163,12 @@ class ConfigurationTest {
 
     @Test
     void settingsThatContradictEachOtherAreNamedWithTheirOrigins() {
-        assertContradiction("go together", Map.of("gateway.udp.requests", "localhost:1"));
+        assertContradiction("must be set together", Map.of("gateway.udp.requests", "localhost:1"));
         assertContradiction(
-                "a port each", Map.of("gateway.udp.requests", "localhost:1", "gateway.udp.answers", "localhost:1"));
+                "must use different ports",
+                Map.of("gateway.udp.requests", "localhost:1", "gateway.udp.answers", "localhost:1"));
         assertContradiction("1, 3 or 5", Map.of("sequencer.members", "a:9000,b:9000"));
-        assertContradiction("leave sequencer.nodes out", Map.of("sequencer.members", "a:9000", "sequencer.nodes", "3"));
+        assertContradiction("remove sequencer.nodes", Map.of("sequencer.members", "a:9000", "sequencer.nodes", "3"));
         assertContradiction("share ports", Map.of("sequencer.members", "a:9000,a:9004,b:9000"));
         assertContradiction(
                 "raise fences.names.length", Map.of("fences.capacity", "1000", "fences.names.length", "999"));

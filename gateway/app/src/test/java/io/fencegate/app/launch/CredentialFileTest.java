@@ -41,16 +41,16 @@ class CredentialFileTest {
         final String good = Files.readString(path);
 
         Files.writeString(path, "alice:in-the-clear");
-        assertSaid(file, "goes on with the credentials that it has: the file holds no credentials");
+        assertSaid(file, "keeps the current ones: invalid credentials file");
         Files.delete(path);
-        assertSaid(file, "goes on with the credentials that it has: there is no such file");
+        assertSaid(file, "keeps the current ones: no such credentials file");
         Files.writeString(path, good);
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw----"));
-        assertSaid(file, "goes on with the credentials that it has: others than its owner");
+        assertSaid(file, "keeps the current ones: the credentials file is accessible to other users");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         assertSaid(file, "");
         OwnerFile.replace(path, book("alice").format());
-        assertSaid(file, "goes on with the credentials that it has: the operator has no credentials");
+        assertSaid(file, "keeps the current ones: the operator has no credentials");
         assertEquals(List.of("alice", "root"), List.copyOf(file.book().names()));
 
         OwnerFile.replace(path, book("root").format());

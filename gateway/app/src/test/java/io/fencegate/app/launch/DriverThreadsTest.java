@@ -56,7 +56,8 @@ class DriverThreadsTest {
     void aDriverOfOneThreadTakesNoCoresOfThree() {
         final String message = messageOf("4,5,6", ThreadingMode.SHARED, Map.of());
 
-        assertEquals("there are more cores than threads: driver.cores=4,5,6 threads=[driver, executor]", message);
+        assertEquals(
+                "more cores are listed than there are threads: driver.cores=4,5,6 threads=[driver, executor]", message);
     }
 
     private static String messageOf(final String cores, final ThreadingMode mode, final Map<String, String> aeron) {

@@ -270,11 +270,12 @@ class LauncherTest {
         final Run bench = launch(List.of("bench"));
 
         assertEquals(2, neither.exitCode());
-        assertTrue(neither.err().contains("no checkout and no distribution"), neither.err());
+        assertTrue(neither.err().contains("not a checkout or a distribution"), neither.err());
         assertEquals(0, run.exitCode(), run.err());
         assertTrue(run.args().contains(home + "/lib/*"), run.out());
         assertEquals(2, bench.exitCode());
-        assertTrue(bench.err().contains("bench is no part of a distribution: run it from a checkout"), bench.err());
+        assertTrue(
+                bench.err().contains("bench is not included in the distribution: run it from a checkout"), bench.err());
     }
 
     @Test

@@ -53,7 +53,7 @@ class SealKeyFileTest {
         assertEquals(text, Files.readString(path), "retired once");
 
         final CommandException last = assertThrows(CommandException.class, () -> file.retire(second.fingerprint()));
-        assertTrue(last.getMessage().contains("no key would be left"), last.getMessage());
+        assertTrue(last.getMessage().contains("cannot retire the last key"), last.getMessage());
         final CommandException unknown = assertThrows(CommandException.class, () -> file.retire(4711));
         assertTrue(unknown.getMessage().contains("fingerprint=0000000000001267"), unknown.getMessage());
         assertEquals(text, Files.readString(path));
@@ -159,7 +159,7 @@ class SealKeyFileTest {
         Await.allIsSaid();
         final List<String> lines = err.toString(StandardCharsets.UTF_8).lines().toList();
         assertEquals(2, lines.size(), lines::toString);
-        assertTrue(lines.get(0).contains("goes on with the keys that it has: there is no such key"), lines.get(0));
+        assertTrue(lines.get(0).contains("keeps the current ones: no such key file"), lines.get(0));
         assertTrue(
                 lines.get(1).endsWith(String.format(",%016x", SealKey.parse(TWO).fingerprint())), lines.get(1));
     }

@@ -27,7 +27,7 @@ class SharedMemoryTest {
         final CommandException refused =
                 assertThrows(CommandException.class, () -> SharedMemory.require(List.of(folder)));
 
-        assertTrue(refused.getMessage().contains("is not ours alone"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("is not a private directory of this user"), refused.getMessage());
         assertTrue(refused.getMessage().contains("memory.directory"), refused.getMessage());
         assertTrue(Files.exists(file));
     }

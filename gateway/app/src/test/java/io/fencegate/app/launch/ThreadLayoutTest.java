@@ -53,7 +53,7 @@ class ThreadLayoutTest {
 
         final String message = messageOf(pinned, cores(8));
 
-        assertTrue(message.contains("no such core for this process: core=8"), message);
+        assertTrue(message.contains("not available to this process: core=8"), message);
         assertFalse(Processors.ofMachine().isPinnable().test(1023));
     }
 
@@ -64,7 +64,7 @@ class ThreadLayoutTest {
 
         final String message = messageOf(pinned, cores(8));
 
-        assertTrue(message.contains("more cores than threads"), message);
+        assertTrue(message.contains("more cores are listed than there are threads"), message);
     }
 
     @Test

@@ -37,6 +37,9 @@ class MetricsServerTest {
 
             assertContains("fencegate_gateway_info{state=\"SERVING\"} 1", first);
             assertContains("# TYPE fencegate_gateway_journal_position gauge", first);
+            assertContains("# HELP fencegate_gateway_journal_position Position of the last journal record.", first);
+            assertContains("# HELP fencegate_gateway_answers_total Responses, by verdict.", first);
+            assertContains("# HELP fencegate_sequencer_limits Current value of each limit.", first);
             assertContains("fencegate_gateway_journal_position 7.0", first);
             assertContains("# TYPE fencegate_gateway_answers_total counter", first);
             assertContains("fencegate_gateway_answers_total{verdict=\"STALE_TOKEN\"} 3.0", first);
