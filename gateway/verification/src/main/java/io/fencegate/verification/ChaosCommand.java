@@ -8,10 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code chaos}: lists its laboratories with {@code --help}. */
-@Command(
-        name = "chaos",
-        description =
-                "Break a system of real processes on this machine, and show what its clients do. Name a laboratory.")
+@Command(name = "chaos", description = "Inject faults into real processes on this machine.")
 final class ChaosCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -26,7 +23,7 @@ final class ChaosCommand implements Callable<Integer> {
     public Integer call() {
         throw new ParameterException(
                 spec.commandLine(),
-                "no laboratory was named: one of "
+                "missing subcommand: choose one of "
                         + String.join(", ", spec.subcommands().keySet()));
     }
 }

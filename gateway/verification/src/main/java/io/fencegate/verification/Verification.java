@@ -14,7 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** Fault lab and simulator: {@code ./fencegate chaos} and {@code ./fencegate verify}, as the launcher starts them. */
-@Command(name = "fencegate", description = "Breaks Fencegate, and proves it.")
+@Command(name = "fencegate", description = "Test Fencegate with simulation and fault injection.")
 public final class Verification extends Program {
     private Verification() {}
 

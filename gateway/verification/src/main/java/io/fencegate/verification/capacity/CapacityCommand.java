@@ -15,15 +15,17 @@ import picocli.CommandLine.Option;
 /** {@code chaos capacity}: what as many leases as a sequencer may hold do to it. */
 @Command(
         name = "capacity",
-        description =
-                "Fill a sequencer with leases, let all of them end at once, and snapshot and start it when it is full:"
-                        + " tell how long callbacks and commands take meanwhile, and what a lease takes of memory.",
+        description = {
+            "Measure a sequencer filled with leases.",
+            "Reports memory per lease, and latency during mass expiry, a snapshot and a restart."
+        },
         footer = {
             "",
-            "A million leases need more memory than commands get by default:",
+            "A million leases need more than the default heap:",
             "  $ FENCEGATE_JVM_ARGS=-Xmx6g fencegate chaos capacity",
             "",
-            "Exit codes: 0 leases were kept and ended as they must, and no leader was lost; 2 wrong usage; 4 else."
+            "Exit codes: 0 leases were kept and expired correctly, with no leader change; 2 usage"
+                    + " error; 4 a check failed."
         })
 public final class CapacityCommand implements Callable<Integer> {
     private static final long BYTES_PER_LEASE_MAX = 1_500;
@@ -37,33 +39,37 @@ public final class CapacityCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--leases", paramLabel = "N", defaultValue = "1000000", description = "Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--leases",
+            paramLabel = "N",
+            defaultValue = "1000000",
+            description = "Number of leases; default: ${DEFAULT-VALUE}.")
     private int leases;
 
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Clients that hold them, as many each; default: each lease has a client of its own.")
+            description = "Number of clients, which share the leases equally; default: one per lease.")
     private Integer clients;
 
     @Option(
             names = "--name-length",
             paramLabel = "BYTES",
             defaultValue = "128",
-            description = "Length of the leases' names, 9 to 128; default: ${DEFAULT-VALUE}.")
+            description = "Length of each resource name, 9 to 128; default: ${DEFAULT-VALUE}.")
     private int nameLength;
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Nodes of the cluster, all in this process: 1, 3 or 5; default: ${DEFAULT-VALUE}.")
+            description = "Number of nodes, all in this process: 1, 3 or 5; default: ${DEFAULT-VALUE}.")
     private int nodes;
 
-    @Option(names = "--service", description = "Only the sequencer's service, without a cluster.")
+    @Option(names = "--service", description = "Measure only the state machine, without a cluster.")
     private boolean serviceOnly;
 
-    @Option(names = "--keep", paramLabel = "DIR", description = "Run in this new folder and keep it.")
+    @Option(names = "--keep", paramLabel = "DIR", description = "Run in this new directory and keep it afterwards.")
     private Path keep;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
@@ -81,18 +87,18 @@ public final class CapacityCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final Load load = load();
-        terminal.say("filling the service with " + leases + " leases, and ending them ...");
+        terminal.say("filling the state machine with " + leases + " leases, then expiring them ...");
         final ServiceFigures service = new ServiceRun(load).run();
         print(CapacityTable.rows(load, service));
         boolean holds = service.granted() == leases && service.ticks().workMost() <= WORK_PER_TICK_MAX;
         if (!serviceOnly) {
             try (Stage stage = Stage.open(keep, "fencegate-capacity-")) {
                 final ClusterRun run = new ClusterRun(load, nodes, stage.directory());
-                terminal.say("filling a cluster, and starting it again from a snapshot ...");
+                terminal.say("filling a cluster, then restarting it from a snapshot ...");
                 final ClusterFigures cluster = run.snapshotAndStart();
                 print(CapacityTable.rows(nodes, load, cluster));
                 holds &= cluster.termsLost() == 0 && cluster.leasesLoaded() == leases;
-                terminal.say("filling a cluster, and ending all leases at once ...");
+                terminal.say("filling a cluster, then expiring all leases at once ...");
                 print(CapacityTable.rows(run.expire(cluster.fillNs())));
             }
         }
@@ -109,15 +115,16 @@ public final class CapacityCommand implements Callable<Integer> {
                 || nameLength > NAME_LENGTH_MAX) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "no such load: --leases " + leases + " --clients " + holders + " --name-length " + nameLength
-                            + "; at most " + LEASES_MAX + " leases, and as many clients");
+                    "invalid load: --leases " + leases + " --clients " + holders + " --name-length " + nameLength
+                            + "; use 1 to " + LEASES_MAX
+                            + " leases, at most one client per lease, and names of 9 to 128 bytes");
         }
         final long needed = leases * BYTES_PER_LEASE_MAX * (serviceOnly ? 1 : nodes);
         final long there = Runtime.getRuntime().maxMemory();
         if (needed > there) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "too many leases for this memory: needed=" + needed + " there=" + there
+                    "the heap is too small for this many leases: needed=" + needed + " available=" + there
                             + "; set FENCEGATE_JVM_ARGS=-Xmx" + (needed >> 30) + "g or more");
         }
         return new Load(leases, holders, nameLength);

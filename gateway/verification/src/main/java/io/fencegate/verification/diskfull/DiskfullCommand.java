@@ -25,15 +25,18 @@ import picocli.CommandLine.Spec;
 /** {@code chaos diskfull}: what a gateway does when its disk is full, and when it is not any more. */
 @Command(
         name = "diskfull",
-        description =
-                "Fill a small tmpfs and a small ext4 under a gateway, by its own writes and by a stranger's file: writes are"
-                        + " refused with STORAGE_FULL, opens go on, service resumes by itself, and nothing is lost.",
+        description = {
+            "Test a gateway on a full disk.",
+            "Fills a small tmpfs and a small ext4 file system, first with writes and then with an"
+                    + " unrelated file. Checks that writes get STORAGE_FULL, opens succeed, writes resume once"
+                    + " space is freed, and nothing is lost."
+        },
         footer = {
             "",
-            "Needs root, and loop devices; mounts in a namespace of its own, which nobody else sees.",
+            "Needs root and loop devices. Uses a private mount namespace.",
             "",
-            "Exit codes: 0 as promised; 2 wrong usage; 3 this machine does not let us mount: nothing was tried; 4 not as"
-                    + " promised: the journal is kept, and named."
+            "Exit codes: 0 all checks passed; 2 usage error; 3 skipped because mounting is not"
+                    + " permitted; 4 a check failed (the journal is kept and its path printed)."
         })
 public final class DiskfullCommand implements Callable<Integer> {
     private static final long MIB = 1L << 20;
@@ -48,7 +51,7 @@ public final class DiskfullCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--inside", hidden = true, description = "This process may mount what it likes.")
+    @Option(names = "--inside", hidden = true, description = "Already running in the private mount namespace.")
     private boolean inside;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")

@@ -62,7 +62,7 @@ final class FullDisk {
             Files.delete(stranger);
             Files.delete(ballast);
             final long enough = crowd.acknowledged() + RESOURCES * WINDOW;
-            step("there is space again", await(crowd, () -> crowd.acknowledged() > enough, "writes again"), crowd);
+            step("there is space again", await(crowd, () -> crowd.acknowledged() > enough, "writes to resume"), crowd);
             crowd.settle(site);
             final Kept kept = JournalComparison.of(journal, crowd, true);
             return crowd.wrong() == null ? kept : kept.broken(crowd.wrong());
@@ -77,7 +77,7 @@ final class FullDisk {
         long tookNs = 0;
         for (int i = 0; i < OPENS; i++) {
             crowd.takeOver(i % RESOURCES);
-            tookNs += await(crowd, crowd::isOpen, "an open that is answered");
+            tookNs += await(crowd, crowd::isOpen, "a response to an open");
         }
         return tookNs;
     }

@@ -16,15 +16,19 @@ import picocli.CommandLine.Option;
 /** {@code chaos flips}: what is made of a damaged journal or sequencer directory. */
 @Command(
         name = "flips",
-        description =
-                "Damage copies of a journal in thousands of places, one at a time: flip a bit, zero a page, cut, exchange"
-                        + " or remove a file; each damage is found and named, cut where power loss leaves such, or harmless.",
+        description = {
+            "Test that damaged files are detected.",
+            "Damages copies of a journal, one place at a time: flips a bit, zeroes a page, or"
+                    + " truncates, swaps or removes a file. The damage must be reported, truncated as an"
+                    + " unsynced tail, or harmless."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate chaos flips --places 10000 --seed 1",
             "",
-            "Exit codes: 0 every damage was dealt with; 2 wrong usage; 4 one was not: the first ones are named."
+            "Exit codes: 0 all damage was handled correctly; 2 usage error; 4 a check failed (the"
+                    + " first failures are listed)."
         })
 public final class FlipsCommand implements Callable<Integer> {
     private static final int TOLD_MAX = 20;
@@ -36,7 +40,10 @@ public final class FlipsCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--places", paramLabel = "N", description = "Default: 10000, or 500 with --sequencer.")
+    @Option(
+            names = "--places",
+            paramLabel = "N",
+            description = "Number of places to damage; default: 10000, or 500 with --sequencer.")
     private Integer chosenPlaces;
 
     @Option(names = "--sequencer", description = "Damage a sequencer node's log, snapshot and metadata instead.")
@@ -61,7 +68,7 @@ public final class FlipsCommand implements Callable<Integer> {
     public Integer call() {
         final int places = Objects.requireNonNullElse(chosenPlaces, sequencer ? SEQUENCER_PLACES : JOURNAL_PLACES);
         if (places < 1) {
-            throw new CommandException(ExitCode.USAGE, "no such number of places: --places " + places);
+            throw new CommandException(ExitCode.USAGE, "the number of places must be at least 1: --places " + places);
         }
         final long drawn = seed.draw();
         terminal.say("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places + " places: seed="

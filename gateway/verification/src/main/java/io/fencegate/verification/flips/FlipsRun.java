@@ -61,7 +61,7 @@ final class FlipsRun {
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         } catch (final ExecutionException failed) {
-            throw new IllegalStateException("no journal to damage", failed.getCause());
+            throw new IllegalStateException("cannot create the journal to damage", failed.getCause());
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return run;
@@ -85,7 +85,7 @@ final class FlipsRun {
             } catch (final ExecutionException failed) {
                 broken.add(name + ": " + failed.getCause().getMessage());
             } catch (final TimeoutException hangs) {
-                broken.add(name + ": it hangs, and nothing more is tried");
+                broken.add(name + ": timed out; skipping the remaining places");
                 return;
             }
         }

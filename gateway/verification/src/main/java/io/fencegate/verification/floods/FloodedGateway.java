@@ -100,7 +100,7 @@ final class FloodedGateway implements AutoCloseable {
             serial = poured.number("serial");
         }
         // What the stranger has sent is answered even after it went, and belongs to this flood.
-        Patience.await(() -> 0, () -> figures().sessions() == 1, "only the neighbour is left");
+        Patience.await(() -> 0, () -> figures().sessions() == 1, "the flooding sessions to end");
         final GatewayFigures after = figures();
         return new FloodRow(
                 flood,

@@ -17,20 +17,21 @@ import picocli.CommandLine.Option;
 /** {@code chaos floods}: what a hostile client can do to the one writer that matters. */
 @Command(
         name = "floods",
-        description =
-                "Pour one flood after the other at a gateway, as fast as a thread can, and tell what a neighbour feels who"
-                        + " writes one record after the other, what the journal and the gateway's memory grow by, and what"
-                        + " was refused.",
+        description = {
+            "Measure how request floods affect another client.",
+            "Floods a gateway from one thread while a well-behaved client, the neighbour, writes one"
+                    + " record at a time. Reports the neighbour's latency, journal and memory growth, and refusals."
+        },
         footer = {
             "",
-            "Without the flood the hostile client is as busy, and sends nothing. The goal is a p99 of no more than twice"
-                    + " that. A flood keeps the gateway's line busy too: with fewer than four cores the neighbour waits for"
-                    + " one of them now and then, whatever the gateway does. --cores takes that out.",
+            "In the baseline, the flooding client spins but sends nothing. The goal is a p99 of at"
+                    + " most twice the baseline. With fewer than four cores, the neighbour also competes for"
+                    + " CPU time with the flooding client and the gateway's event loop; --cores compensates for that.",
             "",
             "Example:",
             "  $ fencegate chaos floods --flood stale,reads --blocks 3",
             "",
-            "Exit codes: 0 every write of the neighbour was accepted; 2 wrong usage; 3 a process did not start."
+            "Exit codes: 0 all of the neighbour's writes were accepted; 2 usage error; 3 a" + " process did not start."
         })
 public final class FloodsCommand implements Callable<Integer> {
     private static final long BLOCK_NS = TimeUnit.SECONDS.toNanos(1);
@@ -52,14 +53,14 @@ public final class FloodsCommand implements Callable<Integer> {
             names = "--blocks",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Seconds of each flood, in turns with as many without; default: ${DEFAULT-VALUE}.")
+            description = "Number of one-second blocks per flood, alternating with baseline blocks;"
+                    + " default: ${DEFAULT-VALUE}.")
     private int blocks;
 
     @Option(
             names = "--cores",
-            description =
-                    "Let the gateway's line run before all others, and the hostile client only where a core is idle, as"
-                            + " if each had a core of its own. Needs root, and chrt.")
+            description = "Approximate dedicated cores: prioritise the gateway's event loop and run the flooding"
+                    + " client at idle priority. Needs root and chrt.")
     private boolean isLendingCores;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
@@ -103,7 +104,8 @@ public final class FloodsCommand implements Callable<Integer> {
         if (blocks < 1 || !names.isEmpty() && chosen.size() != names.size()) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "no such flood: --flood " + String.join(",", names) + " --blocks " + blocks + "; there are "
+                    "invalid options: --flood " + String.join(",", names) + " --blocks " + blocks
+                            + "; use at least 1 block and choose floods from "
                             + Arrays.stream(Flood.values()).map(Flood::title).collect(Collectors.joining(", ")));
         }
         return chosen;

@@ -97,15 +97,15 @@ final class Torrent implements AutoCloseable {
     }
 
     private static void enter(final Stranger client) {
-        Patience.await(() -> 0, client::isHeard, "a stranger is connected");
+        Patience.await(() -> 0, client::isHeard, "the flooding client to connect");
         await(client, client::hello);
     }
 
     /** Sends one request that does count on its answer. */
     private static void await(final Stranger client, final BooleanSupplier request) {
         final long answered = client.answered();
-        Patience.await(() -> 0, request, "a stranger's request is taken");
-        Patience.await(client::drain, () -> client.answered() > answered, "a stranger's request is answered");
+        Patience.await(() -> 0, request, "a flood request to be sent");
+        Patience.await(client::drain, () -> client.answered() > answered, "a response to a flood request");
     }
 
     private boolean open(final Stranger client, final String resource, final long clientId) {

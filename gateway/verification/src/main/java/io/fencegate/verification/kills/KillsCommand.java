@@ -23,16 +23,18 @@ import picocli.CommandLine.Option;
 /** {@code chaos kills}: a gateway that is killed with -9 again and again has kept what it acknowledged. */
 @Command(
         name = "kills",
-        description =
-                "Kill a gateway with -9 at random instants, also while it starts, with thousands of writes under way;"
-                        + " start it again, and hold its journal to every answer that it gave.",
+        description = {
+            "Test that acknowledged writes survive kill -9.",
+            "Kills a gateway at random times, during start-up or with thousands of writes in flight."
+                    + " Restarts it and checks its journal against every response."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate chaos kills --rounds 100 --durability disk",
             "",
-            "Exit codes: 0 everything acknowledged is there, once; 2 wrong usage; 4 it is not, or a gateway did not start"
-                    + " again: its journal is kept, and named."
+            "Exit codes: 0 every acknowledged write is stored exactly once; 2 usage error; 4 a check"
+                    + " or a restart failed (the journal is kept and its path printed)."
         })
 public final class KillsCommand implements Callable<Integer> {
     /** Kills of one journal, before it is compared and a new one begun: each start replays it. */
@@ -43,7 +45,11 @@ public final class KillsCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "1000", description = "Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Number of kills; default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
@@ -59,7 +65,7 @@ public final class KillsCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where the journals lie; default: the folder for temporary files.")
+            description = "Directory for the journals; default: the temporary directory.")
     private Path directory;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
@@ -77,7 +83,7 @@ public final class KillsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (rounds < 1) {
-            throw new CommandException(ExitCode.USAGE, "no such number of rounds: --rounds " + rounds);
+            throw new CommandException(ExitCode.USAGE, "the number of rounds must be at least 1: --rounds " + rounds);
         }
         final long drawn = seed.draw();
         terminal.say("killing " + rounds + " gateways: durability=" + durability + " seed=" + drawn + " ...");

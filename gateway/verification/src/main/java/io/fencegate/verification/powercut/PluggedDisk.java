@@ -37,9 +37,9 @@ final class PluggedDisk implements AutoCloseable {
             }
             Mounts.run("mount", "-t", "tmpfs", "store", store.toString());
             process = serve(store);
-            Mounts.await(() -> Files.exists(server.resolve("disk")), "a disk");
+            Mounts.await(() -> Files.exists(server.resolve("disk")), "the simulated disk");
         } catch (final IOException failed) {
-            throw new CommandException(ExitCode.USAGE, "no disk can be made here: " + failed.getMessage());
+            throw new CommandException(ExitCode.USAGE, "cannot create the simulated disk: " + failed.getMessage());
         }
         Mounts.run("mkfs.ext4", "-q", "-F", "-N", "4096", "-E", "nodiscard,lazy_itable_init=0", disk());
         mount();
@@ -85,7 +85,7 @@ final class PluggedDisk implements AutoCloseable {
 
     /** The machine starts again, once nobody uses the file system any more: ext4 recovers by its own journal. */
     void plugIn() {
-        Mounts.await(() -> Mounts.tryRun("umount", files.toString()), "a file system that nobody uses");
+        Mounts.await(() -> Mounts.tryRun("umount", files.toString()), "the file system to unmount");
         order(DiskServer.ON);
         mount();
     }
@@ -102,7 +102,8 @@ final class PluggedDisk implements AutoCloseable {
         try {
             Files.writeString(server.resolve("power"), order);
         } catch (final IOException failed) {
-            throw new CommandException(ExitCode.IMPOSSIBLE, "the disk has no switch: " + failed.getMessage());
+            throw new CommandException(
+                    ExitCode.IMPOSSIBLE, "cannot switch the simulated disk's power: " + failed.getMessage());
         }
     }
 

@@ -27,19 +27,22 @@ import picocli.CommandLine.Spec;
 /** {@code chaos powercut}: what a gateway has kept when the plug was pulled. */
 @Command(
         name = "powercut",
-        description =
-                "Pull the plug of the disk under a gateway's ext4 file system while it writes, lose what the disk's cache"
-                        + " held but for sectors drawn by lot, mount it again, and hold the journal to every answer.",
+        description = {
+            "Test durability under simulated power loss.",
+            "Cuts power to a simulated disk under a writing gateway, keeping only random sectors of"
+                    + " the disk's cache. Remounts its ext4 file system and checks the journal"
+                    + " against every response."
+        },
         footer = {
             "",
-            "Needs root, /dev/fuse and loop devices; mounts in a namespace of its own, which nobody else sees.",
+            "Needs root, /dev/fuse and loop devices. Uses a private mount namespace.",
             "",
             "Example:",
             "  $ fencegate chaos powercut --cuts 20",
             "",
-            "Exit codes: 0 at disk every acknowledged write is there, and at both levels every fence; 2 wrong usage;"
-                    + " 3 this machine does not let us mount: nothing was tried; 4 something is lost: its journal is kept,"
-                    + " and named."
+            "Exit codes: 0 every fence survived, as did every write acknowledged at durability disk;"
+                    + " 2 usage error; 3 skipped because mounting is not permitted; 4 data was lost (the"
+                    + " journal is kept and its path printed)."
         })
 public final class PowercutCommand implements Callable<Integer> {
     private static final int CUTS_PER_JOURNAL = 5;
@@ -64,7 +67,7 @@ public final class PowercutCommand implements Callable<Integer> {
     @Mixin
     private SeedOption seed;
 
-    @Option(names = "--inside", hidden = true, description = "This process may mount what it likes.")
+    @Option(names = "--inside", hidden = true, description = "Already running in the private mount namespace.")
     private boolean inside;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
@@ -82,14 +85,14 @@ public final class PowercutCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (cuts < 1) {
-            throw new CommandException(ExitCode.USAGE, "no such number of cuts: --cuts " + cuts);
+            throw new CommandException(ExitCode.USAGE, "the number of power cuts must be at least 1: --cuts " + cuts);
         }
         if (!inside) {
             return MountNamespace.run(terminal, spec);
         }
         MountNamespace.endWithParent();
         final long drawn = seed.draw();
-        terminal.say("pulling the plug " + cuts + " times at each durability: seed=" + drawn + " ...");
+        terminal.say("cutting power " + cuts + " times at each durability: seed=" + drawn + " ...");
         boolean isKept = true;
         for (final Durability durability : Durability.values()) {
             isKept &= run(durability, new Random(drawn));

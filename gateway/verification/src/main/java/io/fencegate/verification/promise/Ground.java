@@ -36,7 +36,7 @@ public final class Ground implements AutoCloseable {
                             : Files.createTempDirectory(parent.toAbsolutePath(), prefix));
         } catch (final IOException unusable) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot use the folder: --dir " + parent + " reason=" + unusable.getMessage());
+                    ExitCode.USAGE, "cannot use the directory: --dir " + parent + " reason=" + unusable.getMessage());
         }
     }
 

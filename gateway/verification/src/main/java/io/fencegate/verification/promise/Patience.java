@@ -33,7 +33,8 @@ public final class Patience {
             idle(work.getAsInt());
             if (System.nanoTime() - fromNs > LIMIT_NS) {
                 throw new CommandException(
-                        ExitCode.VIOLATION, "not within " + TimeUnit.NANOSECONDS.toSeconds(LIMIT_NS) + " s: " + what);
+                        ExitCode.VIOLATION,
+                        "timed out after " + TimeUnit.NANOSECONDS.toSeconds(LIMIT_NS) + " s waiting for: " + what);
             }
         }
         return System.nanoTime() - fromNs;

@@ -82,7 +82,7 @@ public final class Rounds {
             round(directory, crowd, Instant.next(chance), end);
             // Nobody hears another word: what the holders know is what they knew at that instant.
             site.begin(directory);
-            Patience.await(() -> 0, site::isReady, "a gateway that serves");
+            Patience.await(() -> 0, site::isReady, "the gateway to be ready");
             site.end();
             return JournalComparison.of(directory, crowd, false);
         } catch (final CommandException broken) {
@@ -118,7 +118,7 @@ public final class Rounds {
     }
 
     private void awaitReady(final Crowd crowd, final long beganNs) {
-        Patience.await(crowd::write, site::isReady, "a gateway that serves");
+        Patience.await(crowd::write, site::isReady, "the gateway to be ready");
         startNs = System.nanoTime() - beganNs;
     }
 

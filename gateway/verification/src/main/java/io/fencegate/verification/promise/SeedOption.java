@@ -5,7 +5,10 @@ import picocli.CommandLine.Option;
 
 /** By which number chance is drawn, so that a run can be had again. One thread. */
 public final class SeedOption {
-    @Option(names = "--seed", paramLabel = "N", description = "Draws the same again; default: by lot.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Random seed, to repeat a run's choices; default: random.")
     private Long seed;
 
     /** The number that was named, or one by lot. @return another one at each call where none was named */

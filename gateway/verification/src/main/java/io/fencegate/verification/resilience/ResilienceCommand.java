@@ -17,16 +17,19 @@ import picocli.CommandLine.Option;
 /** {@code chaos resilience}: what a client comes back from, and how fast. */
 @Command(
         name = "resilience",
-        description =
-                "Run a system of real processes, pause, kill and cut off its parts, and tell for each fault what the"
-                        + " client did and how long it took to resume or to report.",
+        description = {
+            "Test how clients recover from faults.",
+            "Pauses, kills and disconnects real processes. Reports, for each fault, what the client"
+                    + " did and how long it took to resume or to report the failure."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate chaos resilience --fault 5",
             "  | 5 gateway killed -9, restarted | **RESUMED**: writer: connection lost +0.97 s; ... | writes 4.35 s, ...",
             "",
-            "Exit codes: 0 every property held; 2 wrong usage; 3 a process did not start; 4 a property is broken."
+            "Exit codes: 0 every property held; 2 usage error; 3 a process did not start; 4 a"
+                    + " property was violated."
         })
 public final class ResilienceCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -37,23 +40,23 @@ public final class ResilienceCommand implements Callable<Integer> {
     @Option(
             names = "--full",
             description =
-                    "Aeron's own timeouts, and a network that is gone for a minute; else lowered timeouts and 15 s.")
+                    "Use Aeron's default timeouts and a 60 s network outage, instead of shorter timeouts and 15 s.")
     private boolean full;
 
     @Option(
             names = "--fault",
             paramLabel = "N",
             split = ",",
-            description = "Only these faults, by number, as 4,5; --list shows them.")
+            description = "Run only these faults, for example 4,5; see --list.")
     private List<Integer> numbers = new ArrayList<>();
 
-    @Option(names = "--list", description = "Only list the faults.")
+    @Option(names = "--list", description = "List the faults and exit.")
     private boolean list;
 
     @Option(
             names = "--keep",
             paramLabel = "DIR",
-            description = "Run in this new folder and keep it: journals, logs, what the processes said.")
+            description = "Run in this new directory and keep its journals, logs and process output.")
     private Path keep;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
@@ -73,7 +76,7 @@ public final class ResilienceCommand implements Callable<Integer> {
         final List<Fault> faults = chosen();
         if (list) {
             faults.forEach(
-                    fault -> terminal.print(fault.number() + "  " + fault.title() + "  ends: " + fault.expected()));
+                    fault -> terminal.print(fault.number() + "  " + fault.title() + "  expected: " + fault.expected()));
             return ExitCode.DONE.code();
         }
         terminal.say("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
@@ -106,7 +109,8 @@ public final class ResilienceCommand implements Callable<Integer> {
                 .toList();
         if (chosen.size() != numbers.size()) {
             throw new CommandException(
-                    ExitCode.USAGE, "no such fault: --fault " + numbers + "; see: fencegate chaos resilience --list");
+                    ExitCode.USAGE,
+                    "unknown or repeated fault: --fault " + numbers + "; see: fencegate chaos resilience --list");
         }
         return chosen;
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** One command of the fault lab, in a process that may mount: see {@link MountNamespace}. */
-@Command(name = "inside", description = "A command of the fault lab, where it may mount.")
+@Command(name = "inside", description = "Run a chaos command inside a private mount namespace.")
 final class Inside extends Program {
     private Inside() {}
 
@@ -30,7 +30,7 @@ final class Inside extends Program {
             return (Callable<?>)
                     Class.forName(name).getConstructor(Terminal.class).newInstance(terminal);
         } catch (final ReflectiveOperationException impossible) {
-            throw new IllegalStateException("no command: class=" + name, impossible);
+            throw new IllegalStateException("cannot create the command: class=" + name, impossible);
         }
     }
 }

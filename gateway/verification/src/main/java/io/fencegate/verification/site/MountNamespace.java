@@ -30,7 +30,7 @@ public final class MountNamespace {
     public static String obstacle() {
         for (final Path device : DEVICES) {
             if (!Files.isWritable(device)) {
-                return "no " + device + " for this user";
+                return device + " is missing or not writable";
             }
         }
         final List<String> probe = new ArrayList<>(UNSHARE);
@@ -60,8 +60,7 @@ public final class MountNamespace {
         final String obstacle = obstacle();
         if (obstacle != null) {
             throw new CommandException(
-                    ExitCode.NOT_REACHABLE,
-                    "SKIPPED, nothing was tried: this machine does not let us mount: " + obstacle);
+                    ExitCode.NOT_REACHABLE, "SKIPPED: cannot mount file systems on this machine: " + obstacle);
         }
         final List<String> command = new ArrayList<>(UNSHARE);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -93,7 +92,7 @@ public final class MountNamespace {
                 to.accept(line);
             }
         } catch (final IOException ended) {
-            to.accept("its output ended: " + ended.getMessage());
+            to.accept("cannot read the child process's output: " + ended.getMessage());
         }
     }
 

@@ -22,7 +22,7 @@ public final class Mounts {
     /** Runs a program that has to succeed. @param command with its arguments */
     public static void run(final String... command) {
         if (!tryRun(command)) {
-            throw new CommandException(ExitCode.USAGE, "failed: " + String.join(" ", command));
+            throw new CommandException(ExitCode.USAGE, "command failed: " + String.join(" ", command));
         }
     }
 
@@ -47,7 +47,7 @@ public final class Mounts {
     public static void await(final BooleanSupplier due, final String what) {
         for (int tries = 0; !due.getAsBoolean(); tries++) {
             if (tries == TRIES) {
-                throw new CommandException(ExitCode.USAGE, "there is not: " + what);
+                throw new CommandException(ExitCode.USAGE, "timed out waiting for " + what);
             }
             LockSupport.parkNanos(PAUSE_NS);
         }

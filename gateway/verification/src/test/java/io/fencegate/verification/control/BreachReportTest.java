@@ -29,10 +29,11 @@ class BreachReportTest {
         assertEquals(FAULT.property(), told.get(0));
         assertEquals(FAULT.property(), told.get(4), "what the shrunk list breaks");
         assertTrue(shrunk * 2 < whole, () -> shrunk + " of " + whole);
-        assertTrue(report.get(0).startsWith("seed " + seed + " breaks " + FAULT.property() + ": "), report::toString);
+        assertTrue(report.get(0).startsWith("seed " + seed + " violates " + FAULT.property() + ": "), report::toString);
         assertTrue(stimuli <= shrunk, () -> "told: " + stimuli + " shrunk sooner: " + shrunk);
-        assertTrue(report.contains("what has to be done to it (" + stimuli + " of " + whole + "):"), report::toString);
+        assertTrue(
+                report.contains("steps needed to reproduce it (" + stimuli + " of " + whole + "):"), report::toString);
         assertTrue(report.stream().anyMatch(line -> line.startsWith("=>") && line.contains("open answered")));
-        assertEquals("again: ./fencegate verify --from " + seed + " --seeds 1", report.get(report.size() - 1));
+        assertEquals("to repeat: ./fencegate verify --from " + seed + " --seeds 1", report.get(report.size() - 1));
     }
 }

@@ -21,13 +21,14 @@ public final class BreachReport {
         final Judgement shortest = Shrinker.shrink(broken, SHRINK_RUNS_MAX);
         final List<Stimulus> stimuli = shortest.outcome().plan().stimuli();
         final List<String> lines = new ArrayList<>();
-        lines.add("seed " + broken.outcome().plan().seed() + " breaks "
+        lines.add("seed " + broken.outcome().plan().seed() + " violates "
                 + broken.breach().property() + ": " + shortest.breach().sentence());
-        lines.add("world: " + shortest.outcome().plan().settings());
-        lines.add("what has to be done to it (" + stimuli.size() + " of " + whole + "):");
+        lines.add("settings: " + shortest.outcome().plan().settings());
+        lines.add("steps needed to reproduce it (" + stimuli.size() + " of " + whole + "):");
         stimuli.forEach(stimulus -> lines.add("  " + stimulus));
         lines.addAll(Timeline.of(shortest));
-        lines.add("again: ./fencegate verify --from " + broken.outcome().plan().seed() + " --seeds 1");
+        lines.add("to repeat: ./fencegate verify --from "
+                + broken.outcome().plan().seed() + " --seeds 1");
         return lines;
     }
 }

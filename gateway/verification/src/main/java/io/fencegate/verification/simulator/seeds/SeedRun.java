@@ -78,7 +78,7 @@ public final class SeedRun {
             }
         }
         if (failure.get() != null) {
-            throw new IllegalStateException("the simulator itself broke", failure.get());
+            throw new IllegalStateException("internal error in the simulator", failure.get());
         }
         return true;
     }

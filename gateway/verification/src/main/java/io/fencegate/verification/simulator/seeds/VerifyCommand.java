@@ -21,16 +21,18 @@ import picocli.CommandLine.Option;
 /** {@code verify}: lives through the worlds of many seeds, and holds each to the properties. */
 @Command(
         name = "verify",
-        description =
-                "Drive the shipped state machines through simulated worlds, one a seed, with faults of every kind, and"
-                        + " check S1 to S6, L1 and L2 in each. A property that breaks is told with its seed, the"
-                        + " shortest list of what has to be done to the world, and a timeline.",
+        description = {
+            "Check safety and liveness in a deterministic simulation.",
+            "Runs the production state machines under injected faults, once per seed, and checks"
+                    + " properties S1 to S6, L1 and L2. A violation is reported with its seed, a minimised"
+                    + " list of steps and a timeline."
+        },
         footer = {
             "",
             "Example:",
             "  $ fencegate verify --seeds 10000 --from 1",
             "",
-            "Exit codes: 0 every property held; 2 wrong usage; 4 a property is broken."
+            "Exit codes: 0 every property held; 2 usage error; 4 a property was violated."
         })
 public final class VerifyCommand implements Callable<Integer> {
     private static final long PROGRESS_MS = 5000;
@@ -42,19 +44,23 @@ public final class VerifyCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--seeds", paramLabel = "N", defaultValue = "2000", description = "How many worlds. Default: 2000.")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            defaultValue = "2000",
+            description = "Number of simulation runs. Default: 2000.")
     private long seeds;
 
     @Option(names = "--from", paramLabel = "SEED", defaultValue = "1", description = "The first seed. Default: 1.")
     private long from;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Worlds at a time. Default: one for each processor.")
+    @Option(names = "--threads", paramLabel = "N", description = "Number of parallel runs. Default: one per processor.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--keep",
             paramLabel = "FILE",
-            description = "Write the history of the last seed, or of the one that broke a property, as text.")
+            description = "Write the history of the failing seed, or else of the last seed, to FILE as text.")
     private Path keep;
 
     @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
@@ -73,7 +79,9 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (seeds < 1 || threads < 1 || from > Long.MAX_VALUE - seeds) {
             throw new CommandException(
-                    ExitCode.USAGE, "no such seeds: --seeds " + seeds + " --from " + from + " --threads " + threads);
+                    ExitCode.USAGE,
+                    "invalid options: --seeds " + seeds + " --from " + from + " --threads " + threads
+                            + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
         final long beginNs = System.nanoTime();
         final SeedRun run = new SeedRun(from, seeds);
