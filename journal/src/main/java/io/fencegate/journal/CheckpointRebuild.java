@@ -48,10 +48,10 @@ final class CheckpointRebuild {
             final LostCheckpoint lost = LostCheckpoint.find(directory);
             return lost != null && rebuild(lost, isWritten);
         } catch (final JournalCorruptException | JournalForeignException alsoDamaged) {
-            LOGGER.warn("a damaged checkpoint cannot be made anew: {}", alsoDamaged.getMessage());
+            LOGGER.warn("cannot rebuild the damaged checkpoint: {}", alsoDamaged.getMessage());
             return false;
         } catch (final IOException e) {
-            throw new UncheckedIOException("checkpoint cannot be made anew: directory=" + directory.root(), e);
+            throw new UncheckedIOException("cannot rebuild the checkpoint: directory=" + directory.root(), e);
         }
     }
 
@@ -67,7 +67,7 @@ final class CheckpointRebuild {
             }
             if (isWritten) {
                 LOGGER.warn(
-                        "a damaged checkpoint is made anew from the whole journal: file={} position={} aside={}",
+                        "rebuilding a damaged checkpoint from the whole journal: file={} position={} aside={}",
                         lost.file(),
                         checkpoint.position(),
                         directory.aside());

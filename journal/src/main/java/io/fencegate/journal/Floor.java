@@ -18,7 +18,7 @@ public record Floor(long token) {
     /** Checks the token. */
     public Floor {
         if (token < -1) {
-            throw new IllegalArgumentException("no floor has token=" + token);
+            throw new IllegalArgumentException("token floor must not be below -1: token=" + token);
         }
     }
 

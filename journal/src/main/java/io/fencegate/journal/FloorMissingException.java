@@ -13,6 +13,6 @@ public final class FloorMissingException extends RuntimeException {
      * @param reason in words
      */
     FloorMissingException(final Path directory, final String reason) {
-        super("fences may be forgotten: directory=" + directory + " reason: " + reason);
+        super("a token floor is required because fences may be missing: directory=" + directory + " reason: " + reason);
     }
 }

@@ -94,7 +94,7 @@ public final class Journal implements AutoCloseable {
         try {
             directory.make();
         } catch (final IOException e) {
-            throw new UncheckedIOException("directory cannot be made: directory=" + directory.root(), e);
+            throw new UncheckedIOException("cannot create the journal directory: directory=" + directory.root(), e);
         }
         final WriterLock lock = WriterLock.take(directory);
         try (FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
@@ -105,7 +105,7 @@ public final class Journal implements AutoCloseable {
                 origin.renew();
             } else if (!origin.isOriginal() && !floor.isTold()) {
                 throw new FloorMissingException(
-                        directory.root(), "this journal is a copy, and the gateway may have gone on behind it");
+                        directory.root(), "this journal is a copy, and the original may have newer fences");
             }
             final JournalStart start = JournalStart.recover(directory, ledger, handler);
             if (!isNew && (floor.token() > start.plan().floor() || floor.token() > 0 && !origin.isOriginal())) {
@@ -206,7 +206,7 @@ public final class Journal implements AutoCloseable {
             try {
                 return Files.getFileStore(directory.root());
             } catch (final IOException e) {
-                throw new UncheckedIOException("free space cannot be told: directory=" + directory.root(), e);
+                throw new UncheckedIOException("cannot determine the free space: directory=" + directory.root(), e);
             }
         }
     }

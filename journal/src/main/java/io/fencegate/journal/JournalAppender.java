@@ -166,7 +166,7 @@ public final class JournalAppender {
 
     private long append(final int handle, final int length, final boolean isFence) {
         if (broken) {
-            throw new IllegalStateException("journal is broken by an earlier error of an append");
+            throw new IllegalStateException("journal is unusable after a failed append; restart the gateway");
         }
         final Segment segment = segments.take(length, isFence, position);
         final long next = position + 1;

@@ -36,7 +36,7 @@ public record JournalHash(long positionFirst, long positionLast, String sha256) 
         final long last = hasForm ? Long.parseLong(parts.group(2)) : 0;
         if (!hasForm || first > last) {
             throw new IllegalArgumentException(
-                    "a hash is FIRST-LAST:HEX, positions that rise and 64 hexadecimal digits: hash=" + text);
+                    "a hash must be FIRST-LAST:HEX, with FIRST at most LAST and 64 hexadecimal digits: hash=" + text);
         }
         return new JournalHash(first, last, parts.group(3).toLowerCase(Locale.ROOT));
     }

@@ -23,7 +23,7 @@ public final class JournalInUseException extends RuntimeException {
     /** A start is under way, which moves what is to be read. */
     static JournalInUseException starting(final Path directory, final String writer) {
         return new JournalInUseException(
-                "a gateway is starting on this journal and reads it, or its tail is being cut: directory=" + directory
-                        + " writer=" + writer + "; try again when that is done");
+                "the journal is being recovered by a starting gateway, or truncated: directory=" + directory
+                        + " writer=" + writer + "; try again when that has finished");
     }
 }

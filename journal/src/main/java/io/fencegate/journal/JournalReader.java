@@ -130,7 +130,7 @@ public final class JournalReader implements AutoCloseable {
             throw new JournalCorruptException(
                     told.file(),
                     told.checkpoint().position(),
-                    "names of resources are damaged: resources="
+                    "resource names in the checkpoint are damaged: resources="
                             + told.checkpoint().resources() + " intact=" + intact);
         }
         final EntryView entry = new EntryView();
@@ -174,7 +174,8 @@ public final class JournalReader implements AutoCloseable {
             count++;
             isAtEnd = false;
             if (record.position() == mark.position() && record.crc() != mark.crc()) {
-                throw ReadStart.rewritten(source.file(), mark.position(), "another record stands at the mark");
+                throw ReadStart.rewritten(
+                        source.file(), mark.position(), "the record at the mark has a different checksum");
             }
             if (record.kind() == RecordView.Kind.FENCE_RAISED && !isNameless) {
                 // Also before the mark: what comes behind it tells no names.
@@ -200,7 +201,7 @@ public final class JournalReader implements AutoCloseable {
         }
         if (position() < Math.min(mark.position(), filter.positionTo())) {
             throw ReadStart.rewritten(
-                    source.file(), position() + 1, "it ends before the mark: position=" + mark.position());
+                    source.file(), position() + 1, "the journal ends before the mark: position=" + mark.position());
         }
     }
 

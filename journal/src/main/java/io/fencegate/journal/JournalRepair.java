@@ -234,7 +234,7 @@ public final class JournalRepair {
             records.cutBehindLastRead(checkpoint.generationLast());
             return loss;
         } catch (final IOException e) {
-            throw new UncheckedIOException("journal cannot be cut: directory=" + directory.root(), e);
+            throw new UncheckedIOException("cannot truncate the journal: directory=" + directory.root(), e);
         }
     }
 

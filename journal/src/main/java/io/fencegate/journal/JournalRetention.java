@@ -357,7 +357,7 @@ public final class JournalRetention {
         } catch (final NoSuchFileException unfinished) {
             return 0;
         } catch (final IOException e) {
-            throw new UncheckedIOException("length cannot be told: file=" + file, e);
+            throw new UncheckedIOException("cannot determine the file size: file=" + file, e);
         }
     }
 

@@ -106,26 +106,26 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
                     cut == null ? List.of() : source.tails(cut.generation(), cut.position()),
                     System.nanoTime() - startNs);
         } catch (final IOException e) {
-            throw new UncheckedIOException("journal cannot be cut: directory=" + directory.root(), e);
+            throw new UncheckedIOException("cannot truncate the journal: directory=" + directory.root(), e);
         }
     }
 
     private static void warn(final RecoveryPlan plan, final String fenceLog) {
         if (plan.passed() != null) {
             LOGGER.warn(
-                    "a damaged record is passed over: the checkpoint tells what it told, and the next one vouches for"
-                            + " it: file={} position={} reason: {}",
+                    "skipping a damaged record whose effect is already in the checkpoint: the checkpoint"
+                            + " tells what it told, and the next one vouches for it: file={} position={} reason: {}",
                     plan.passed().file(),
                     plan.passed().position(),
                     plan.passed().reason());
         }
         if (plan.torn() != null) {
             LOGGER.warn(
-                    "dropped a torn tail of the fence log, which no answer told of: file={} {}", fenceLog, plan.torn());
+                    "dropped an incomplete, unacknowledged tail of the fence log: file={} {}", fenceLog, plan.torn());
         }
         if (plan.cut() != null) {
             LOGGER.warn(
-                    "journal is cut: file={} positionLast={} reason: {} salvageable={}",
+                    "truncating the journal: file={} positionLast={} reason: {} salvageable={}",
                     plan.cut().file(),
                     plan.position(),
                     plan.cut().reason(),
@@ -156,7 +156,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
             final RecordChain replay = new RecordChain(replayed, journalId, Checkpoint.behind(record), 0);
             if (replay.poll(record) || replay.syncedPosition() > checkpoint.position()) {
                 LOGGER.warn(
-                        "a cut that was broken off is finished: directory={} positionLast={} aside={}",
+                        "completing an interrupted truncation: directory={} positionLast={} aside={}",
                         directory.root(),
                         checkpoint.position(),
                         directory.aside());
@@ -174,9 +174,10 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
             try {
                 FileSpace.check(directory.root(), tail.length(), freeFloorBytes);
                 tail.keepAside(directory);
-                LOGGER.warn("a copy of what was cut is kept: file={} aside={}", tail.file(), tail.name());
+                LOGGER.warn("saved a copy of the truncated records: file={} aside={}", tail.file(), tail.name());
             } catch (final IOException e) {
-                LOGGER.warn("no copy of what was cut is kept: file={} offset={}", tail.file(), tail.begin(), e);
+                LOGGER.warn(
+                        "cannot save a copy of the truncated records: file={} offset={}", tail.file(), tail.begin(), e);
             }
         }
     }
@@ -233,7 +234,8 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
                 }
             }
         } catch (final IOException e) {
-            throw new UncheckedIOException("journal cannot be trimmed: directory=" + directory.root(), e);
+            throw new UncheckedIOException(
+                    "cannot release the journal's unused segment space: directory=" + directory.root(), e);
         }
     }
 }

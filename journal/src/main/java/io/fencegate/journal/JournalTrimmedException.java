@@ -7,7 +7,7 @@ public final class JournalTrimmedException extends RuntimeException {
     private final long positionFirst;
 
     JournalTrimmedException(final long position, final long positionFirst) {
-        super("TRIMMED: retention removed what was to be read next: position=" + position + " positionFirst="
+        super("TRIMMED: retention has removed the next record to read: position=" + position + " positionFirst="
                 + positionFirst);
         this.positionFirst = positionFirst;
     }

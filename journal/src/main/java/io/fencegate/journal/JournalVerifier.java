@@ -68,7 +68,9 @@ public final class JournalVerifier implements AutoCloseable {
                     JournalVerifier verifier = new JournalVerifier(reader)) {
                 return verifier.run();
             } catch (final JournalTrimmedException overtaken) {
-                LOGGER.debug("retention removes what is being verified, from its new beginning:", overtaken);
+                LOGGER.debug(
+                        "retention removed records during verification; restarting from the oldest retained record:",
+                        overtaken);
             } catch (final JournalCorruptException e) {
                 return new JournalReport(0, 0, 0, 0, 0, 0, 0, 0, new TreeMap<>(), 0, null, e);
             }
@@ -110,8 +112,8 @@ public final class JournalVerifier implements AutoCloseable {
         return new JournalCorruptException(
                 cut.file(),
                 cut.position(),
-                cut.reason() + "; above syncedPosition=" + reader.syncedPosition()
-                        + ", the next start of the gateway cuts it");
+                cut.reason() + "; the damage is after syncedPosition=" + reader.syncedPosition()
+                        + ", so the gateway truncates it at its next start");
     }
 
     private void onRecord(final RecordView record) {
@@ -129,7 +131,7 @@ public final class JournalVerifier implements AutoCloseable {
             }
             case GENERATION_STARTED ->
                 LOGGER.debug("generation starts: generation={} position={}", record.generation(), record.position());
-            default -> throw new IllegalStateException("not a verified record: kind=" + record.kind());
+            default -> throw new IllegalStateException("unexpected record kind: kind=" + record.kind());
         }
     }
 
@@ -140,7 +142,7 @@ public final class JournalVerifier implements AutoCloseable {
             throw new JournalCorruptException(
                     reader.file(),
                     record.position(),
-                    "S5 is broken, the payload is not what was sent: payloadCrc="
+                    "S5 is violated, the payload does not match the client's checksum: payloadCrc="
                             + Integer.toHexString(record.payloadCrc()) + " computed=" + Integer.toHexString(crc));
         }
         writesAccepted++;

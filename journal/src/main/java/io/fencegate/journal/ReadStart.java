@@ -38,7 +38,7 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
             throw new JournalTrimmedException(mark.position() + 1, begin.position() + 1);
         }
         if (mark.position() == begin.position() && mark.crc() != begin.crc()) {
-            throw rewritten(file, mark.position(), "another record stands at the mark");
+            throw rewritten(file, mark.position(), "the record at the mark has a different checksum");
         }
     }
 

@@ -34,10 +34,10 @@ record RecordCheck(JournalDirectory directory) {
             return record.defect();
         }
         if (record.crc() != record.crcComputed()) {
-            return "checksum is wrong";
+            return "checksum mismatch";
         }
         return record.position() == position && record.locator() == locator
                 ? null
-                : "another record stands there: position=" + record.position();
+                : "a different record is stored at this location: position=" + record.position();
     }
 }

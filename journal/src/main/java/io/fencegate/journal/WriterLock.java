@@ -66,7 +66,7 @@ final class WriterLock implements AutoCloseable {
             return new WriterLock(path, channel);
         } catch (final IOException e) {
             release(path, channel);
-            throw new UncheckedIOException("writer's lock cannot be taken: file=" + path, e);
+            throw new UncheckedIOException("cannot acquire the writer lock: file=" + path, e);
         } catch (final RuntimeException e) {
             release(path, channel);
             throw e;
@@ -93,7 +93,7 @@ final class WriterLock implements AutoCloseable {
                         directory.root(), readPid(channel).strip());
             }
         } catch (final IOException e) {
-            throw new UncheckedIOException("writer's lock cannot be read: directory=" + directory.root(), e);
+            throw new UncheckedIOException("cannot read the writer lock: directory=" + directory.root(), e);
         }
     }
 
@@ -102,7 +102,7 @@ final class WriterLock implements AutoCloseable {
         try {
             starting.release();
         } catch (final IOException e) {
-            throw new UncheckedIOException("writer's lock cannot be changed: file=" + path, e);
+            throw new UncheckedIOException("cannot release the start-up lock: file=" + path, e);
         }
     }
 
@@ -134,7 +134,7 @@ final class WriterLock implements AutoCloseable {
         } catch (final NoSuchFileException removed) {
             throw lost("removed");
         } catch (final IOException e) {
-            throw new UncheckedIOException("writer's lock cannot be looked at: file=" + path, e);
+            throw new UncheckedIOException("cannot check the writer lock: file=" + path, e);
         }
         throw lost("replaced");
     }
@@ -162,7 +162,7 @@ final class WriterLock implements AutoCloseable {
                 channel.close();
             }
         } catch (final IOException e) {
-            throw new UncheckedIOException("writer's lock cannot be closed: file=" + path, e);
+            throw new UncheckedIOException("cannot close the writer lock: file=" + path, e);
         } finally {
             HELD.remove(path);
         }

@@ -71,7 +71,7 @@ final class WriterOrigin {
         } catch (final NoSuchFileException missing) {
             return new WriterOrigin(directory, isAnyOriginal, 0, System.currentTimeMillis());
         } catch (final IOException e) {
-            throw new UncheckedIOException("journal's origin cannot be read: file=" + file, e);
+            throw new UncheckedIOException("cannot read the journal's origin file: file=" + file, e);
         }
     }
 
@@ -124,11 +124,12 @@ final class WriterOrigin {
             isTold = false;
         } catch (final IOException e) {
             if (!isOriginal) {
-                throw new UncheckedIOException("journal's origin cannot be written: file=" + file, e);
+                throw new UncheckedIOException("cannot write the journal's origin file: file=" + file, e);
             }
             if (!isTold) {
                 LOGGER.warn(
-                        "copies that are made from now on will not be known when they are written back: file={}",
+                        "cannot renew the origin file; a backup taken from now on may not be detected if it is"
+                                + " restored over this journal: file={}",
                         file,
                         e);
             }

@@ -155,7 +155,7 @@ class JournalCheckpointTest {
         }
         Files.delete(new JournalDirectory(temporary).segmentFile(1, 1));
         final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(temporary));
-        assertTrue(e.reason().startsWith("checkpoint stands beyond the journal's end"), e.reason());
+        assertTrue(e.reason().startsWith("checkpoint is past the end of the journal"), e.reason());
     }
 
     @Test

@@ -170,7 +170,8 @@ class JournalProcessTest {
             assertEquals("recovering", out.readLine());
             final JournalInUseException e =
                     assertThrows(JournalInUseException.class, () -> new JournalRepair(directory).look());
-            assertTrue(e.getMessage().startsWith("a gateway is starting"), e.getMessage());
+            assertTrue(
+                    e.getMessage().startsWith("the journal is being recovered by a starting gateway"), e.getMessage());
             assertTrue(e.getMessage().contains("writer=pid " + child.pid()), e.getMessage());
             assertThrows(JournalInUseException.class, () -> JournalCheckpoint.write(directory, 0));
             assertThrows(JournalInUseException.class, () -> new JournalRetention(directory).keepFrom(1));

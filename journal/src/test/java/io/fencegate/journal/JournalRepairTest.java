@@ -190,7 +190,7 @@ class JournalRepairTest {
         final JournalCorruptException stopped =
                 assertThrows(JournalCorruptException.class, () -> rig.openTold(journal));
         assertEquals(6, stopped.position());
-        assertTrue(stopped.reason().startsWith("checksum is wrong"), stopped.reason());
+        assertTrue(stopped.reason().startsWith("checksum mismatch"), stopped.reason());
         assertThrows(JournalCorruptException.class, () -> repair.cutAt(7), "the damage would stay");
 
         final JournalRepair.Finding finding = repair.look();

@@ -140,12 +140,12 @@ class JournalStartTest {
         final int journalIdOffset = headerOffset(intact) + JournalLimits.HEADER_LENGTH;
         overwrite(file, journalIdOffset, new byte[] {(byte) ~intact[journalIdOffset]});
         JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
-        assertTrue(e.reason().startsWith("segment's header is damaged"), e.reason());
+        assertTrue(e.reason().startsWith("segment header is damaged"), e.reason());
 
         overwrite(file, 0, intact);
         Files.move(file.getParent(), file.getParent().resolveSibling("seg-000002"));
         e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
-        assertTrue(e.reason().startsWith("segment stands in another's place"), e.reason());
+        assertTrue(e.reason().startsWith("segment header does not match the file's path"), e.reason());
     }
 
     private static int headerOffset(final byte[] segment) {
@@ -189,7 +189,7 @@ class JournalStartTest {
                     assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
             assertEquals(3, e.position());
             assertEquals(file.toString(), e.file());
-            assertTrue(e.reason().startsWith("checksum is wrong"), e.reason());
+            assertTrue(e.reason().startsWith("checksum mismatch"), e.reason());
         }
         assertArrayEquals(fenceLog, Files.readAllBytes(fenceLog(directory, 1)));
     }
@@ -299,7 +299,7 @@ class JournalStartTest {
         }
         replaceFenceLog(backup, directory);
         final JournalCorruptException e = assertThrows(JournalCorruptException.class, () -> rig.openTold(directory));
-        assertTrue(e.reason().startsWith("fence log went back"), e.reason());
+        assertTrue(e.reason().startsWith("fence log is older than the journal"), e.reason());
         assertEquals(e.reason(), JournalVerifier.verify(directory).violation().reason());
 
         final JournalRepair repair = new JournalRepair(directory);

@@ -26,16 +26,16 @@ public record MemberEndpoints(
     /** Checks host and ports. */
     public MemberEndpoints {
         if (host == null || host.isEmpty() || !host.chars().allMatch(MemberEndpoints::isOfHost)) {
-            throw new IllegalArgumentException("no such host: host=" + host);
+            throw new IllegalArgumentException("invalid host name or address: host=" + host);
         }
         final int[] ports = {ingressPort, consensusPort, logPort, catchupPort, archivePort};
         for (int i = 0; i < ports.length; i++) {
             if (ports[i] < 1 || ports[i] > PORT_MAX) {
-                throw new IllegalArgumentException("a port is 1 to " + PORT_MAX + ": port=" + ports[i]);
+                throw new IllegalArgumentException("port must be 1 to " + PORT_MAX + ": port=" + ports[i]);
             }
             for (int j = 0; j < i; j++) {
                 if (ports[i] == ports[j]) {
-                    throw new IllegalArgumentException("a port serves one purpose: port=" + ports[i]);
+                    throw new IllegalArgumentException("a member's ports must all differ: port=" + ports[i]);
                 }
             }
         }

@@ -81,7 +81,7 @@ final class NodeDirectories implements AutoCloseable {
             return directories;
         } catch (final IOException e) {
             CloseHelper.quietClose(lockFile);
-            throw new UncheckedIOException("directory can not be used: directory=" + directory, e);
+            throw new UncheckedIOException("cannot use the node directory: directory=" + directory, e);
         } catch (final RuntimeException e) {
             CloseHelper.quietClose(lockFile);
             throw e;
@@ -160,8 +160,8 @@ final class NodeDirectories implements AutoCloseable {
         }
         if (found.memberId() != memberId || found.members() != members) {
             throw new IllegalArgumentException("the directory belongs to another member: directory=" + directory
-                    + " itsMember=" + found.memberId() + " ofMembers=" + found.members() + " asked=" + memberId
-                    + " ofMembers=" + members);
+                    + " is member " + found.memberId() + " of " + found.members() + ", but this node is member "
+                    + memberId + " of " + members + "; check --node, --dir and sequencer.members");
         }
         if (found.standing() == Standing.SEEDING) {
             IoUtil.delete(archive(), true);
@@ -169,10 +169,9 @@ final class NodeDirectories implements AutoCloseable {
             return keep(found.with(Standing.EMPTY, Membership.nobody(members)));
         }
         if (hasLog && !archive().exists()) {
-            throw new IllegalArgumentException("cluster/ tells of recordings, and archive/ has none: directory="
-                    + directory
-                    + "; put archive/ back, or move the directory away, and the node copies the log from the"
-                    + " others");
+            throw new IllegalArgumentException("archive/ is missing, but cluster/ lists recordings: directory="
+                    + directory + "; restore archive/, or move the directory away so that the node copies the log"
+                    + " from the other members");
         }
         return found;
     }
@@ -180,10 +179,9 @@ final class NodeDirectories implements AutoCloseable {
     private Membership claimUnnamed(
             final int memberId, final int members, final boolean hasLog, final boolean hasArchive) {
         if (!hasLog && hasArchive) {
-            throw new IllegalArgumentException("archive/ has recordings, and cluster/ does not tell which: directory="
-                    + directory
-                    + "; put cluster/ back, or move the directory away, and the node copies the log from the"
-                    + " others");
+            throw new IllegalArgumentException("archive/ has recordings, but cluster/ has no recording log: directory="
+                    + directory + "; restore cluster/, or move the directory away so that the node copies the log"
+                    + " from the other members");
         }
         if (hasLog && new File(run(), MetadataCopy.FILE_NAME).exists()) {
             throw new DamagedFileException(cluster().toPath().resolve(Membership.FILE_NAME), "missing");
@@ -203,10 +201,11 @@ final class NodeDirectories implements AutoCloseable {
         try {
             lock = lockFile.tryLock();
         } catch (final OverlappingFileLockException e) {
-            throw new SequencerInUseException("another node of this process has it: directory=" + directory);
+            throw new SequencerInUseException(
+                    "the directory is in use by another node in this process: directory=" + directory);
         }
         if (lock == null) {
-            throw new SequencerInUseException("another process has it: directory=" + directory);
+            throw new SequencerInUseException("the directory is in use by another process: directory=" + directory);
         }
     }
 
@@ -219,8 +218,8 @@ final class NodeDirectories implements AutoCloseable {
         final File cncFile = new File(directory, CncFileDescriptor.CNC_FILE);
         if (!cncFile.exists()) {
             throw new IllegalArgumentException(
-                    "aeronDirectory is emptied at start, and holds files of something else: aeronDirectory="
-                            + aeronDirectory);
+                    "aeronDirectory contains unrelated files and would be emptied at start-up: aeronDirectory="
+                            + aeronDirectory + "; choose an empty directory");
         }
         if (cncFile.length() > CncFileDescriptor.META_DATA_LENGTH) {
             checkNoDriverLives(aeronDirectory, cncFile);
@@ -233,8 +232,8 @@ final class NodeDirectories implements AutoCloseable {
             final long pid = CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc));
             final boolean isProcessAlive = ProcessHandle.of(pid).isPresent();
             if (isProcessAlive && CommonContext.isDriverActive(DRIVER_TIMEOUT_MS, fact -> {}, cnc)) {
-                throw new SequencerInUseException(
-                        "another media driver has it: aeronDirectory=" + aeronDirectory + " pid=" + pid);
+                throw new SequencerInUseException("the directory is in use by another media driver: aeronDirectory="
+                        + aeronDirectory + " pid=" + pid);
             }
         } finally {
             BufferUtil.free(cnc);

@@ -40,7 +40,7 @@ final class NodeErrors implements ErrorHandler {
         count.incrementAndGet();
         final String fact = error.toString();
         if (told.size() < KINDS_MAX && told.add(NUMBER.matcher(fact).replaceAll("#"))) {
-            listener.accept("had an error, and goes on: " + fact);
+            listener.accept("continues after an error: " + fact);
         }
     }
 

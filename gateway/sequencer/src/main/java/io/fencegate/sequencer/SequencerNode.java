@@ -298,14 +298,15 @@ public final class SequencerNode implements AutoCloseable {
                 StopReason.IMPOSSIBLE_STATE,
                 "member " + config.memberId() + " cannot replay a recording",
                 new DamagedFileException(
-                        directories.archive().toPath(), "checksum mismatch in a segment, which the next start names"));
+                        directories.archive().toPath(),
+                        "checksum mismatch in a segment (restart the node to identify the file)"));
     }
 
     private void onLost(final String part) {
         onStopped(
                 config.memberId(),
                 StopReason.CLUSTER_LOST,
-                "the sequencer's node ended: member=" + config.memberId() + " part=" + part,
+                "a component of the sequencer node terminated: member=" + config.memberId() + " part=" + part,
                 null);
     }
 
@@ -358,7 +359,7 @@ public final class SequencerNode implements AutoCloseable {
                 onStopped(
                         config.memberId(),
                         StopReason.CLUSTER_LOST,
-                        "the sequencer's node did not start: member=" + config.memberId() + " cause=" + e,
+                        "the sequencer node failed to start: member=" + config.memberId() + " cause=" + e,
                         e);
                 throw new AgentTerminationException(e);
             }
@@ -367,7 +368,7 @@ public final class SequencerNode implements AutoCloseable {
         @Override
         public ClusterBackup startCopy() {
             hasCopied = true;
-            return ClusterBackup.launch(contexts.copy(() -> onLost("copy of the log")));
+            return ClusterBackup.launch(contexts.copy(() -> onLost("log copy")));
         }
 
         @Override

@@ -45,7 +45,7 @@ class FoundingClusterTest {
                 assertEquals(!isOddOneFounder, stop.member == 2, stop::toString);
                 final String own =
                         " leases=" + mixed.get(stop.member).leases().limits().leases() + " ";
-                assertTrue(stop.fact.contains("differ from those that the cluster was founded with: members=3"));
+                assertTrue(stop.fact.contains("differ from the cluster's bootstrap configuration: members=3"));
                 assertTrue(stop.fact.contains(own), stop::toString);
             }
         }

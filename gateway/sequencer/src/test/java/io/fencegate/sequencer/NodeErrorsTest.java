@@ -22,8 +22,8 @@ class NodeErrorsTest {
         assertEquals(3, errors.count());
         assertEquals(
                 List.of(
-                        "had an error, and goes on: java.lang.IllegalStateException: no address: attempt=1",
-                        "had an error, and goes on: java.lang.IllegalStateException: no space"),
+                        "continues after an error: java.lang.IllegalStateException: no address: attempt=1",
+                        "continues after an error: java.lang.IllegalStateException: no space"),
                 told);
     }
 

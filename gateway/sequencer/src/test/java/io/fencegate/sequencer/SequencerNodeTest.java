@@ -145,7 +145,7 @@ class SequencerNodeTest {
             Await.until(() -> !node.isLeader());
         }
         assertEquals(
-                List.of("IMPOSSIBLE_STATE the sequencer's state machine broke: member=0 callback=onSessionMessage"
+                List.of("IMPOSSIBLE_STATE the sequencer's state machine failed: member=0 callback=onSessionMessage"
                         + " cause=java.lang.AssertionError: broken"),
                 List.copyOf(stops));
     }

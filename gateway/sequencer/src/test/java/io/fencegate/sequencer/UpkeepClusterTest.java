@@ -93,7 +93,7 @@ class UpkeepClusterTest {
 
             IoUtil.delete(cluster.config(follower).directory().toFile(), false);
             copy(early, cluster.config(follower).directory());
-            checkRefused(cluster.config(follower), "this directory is older than what its member acknowledged");
+            checkRefused(cluster.config(follower), "has an outdated directory that lacks log entries it acknowledged");
 
             IoUtil.delete(cluster.config(follower).directory().toFile(), false);
             cluster.start(follower);
@@ -183,7 +183,7 @@ class UpkeepClusterTest {
             IoUtil.delete(config.directory().toFile(), false);
             copy(foreign, config.directory());
             assertEquals(0, strangersHeard(cluster.config(0)));
-            checkRefused(config, "this directory is of another cluster");
+            checkRefused(config, "has a directory that belongs to another cluster");
             Await.until(() -> strangersHeard(cluster.config(0)) > 0);
 
             IoUtil.delete(config.directory().toFile(), false);
@@ -192,7 +192,9 @@ class UpkeepClusterTest {
                     IllegalArgumentException.class,
                     () -> SequencerNode.launch(config, (id, reason, fact, cause) -> {})
                             .close());
-            assertTrue(wrongMember.getMessage().contains("itsMember=1 ofMembers=3 asked=2"), wrongMember.getMessage());
+            assertTrue(
+                    wrongMember.getMessage().contains("is member 1 of 3, but this node is member 2"),
+                    wrongMember.getMessage());
         }
     }
 

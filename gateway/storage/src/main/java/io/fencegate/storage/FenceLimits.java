@@ -16,12 +16,12 @@ public record FenceLimits(int resourcesMax, long nameBytesMax, int payloadLength
     /** Checks every value. */
     public FenceLimits {
         if (resourcesMax < 1 || resourcesMax > 1 << 30 || nameBytesMax < 1) {
-            throw new IllegalArgumentException(
-                    "out of range: resourcesMax=" + resourcesMax + " nameBytesMax=" + nameBytesMax);
+            throw new IllegalArgumentException("out of range: resourcesMax=" + resourcesMax + " nameBytesMax="
+                    + nameBytesMax + "; both must be positive, and resourcesMax at most 2^30");
         }
         if (payloadLengthMax < 1 || payloadLengthMax > WireLimits.PAYLOAD_LENGTH_MAX) {
-            throw new IllegalArgumentException(
-                    "out of range: payloadLengthMax=" + payloadLengthMax + " max=" + WireLimits.PAYLOAD_LENGTH_MAX);
+            throw new IllegalArgumentException("out of range: payloadLengthMax=" + payloadLengthMax + " min=1 max="
+                    + WireLimits.PAYLOAD_LENGTH_MAX);
         }
     }
 }

@@ -290,7 +290,8 @@ public final class Gateway implements AutoCloseable {
         } catch (final ExecutionException refused) {
             LangUtil.rethrowUnchecked(refused.getCause());
         } catch (final InterruptedException cause) {
-            throw new IllegalStateException("the gateway does not listen: endpoints=" + config.endpoints(), cause);
+            throw new IllegalStateException(
+                    "interrupted while waiting for the gateway to listen: endpoints=" + config.endpoints(), cause);
         }
     }
 

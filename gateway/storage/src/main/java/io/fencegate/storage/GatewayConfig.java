@@ -46,7 +46,8 @@ public record GatewayConfig(
                 || threading == null
                 || keys == null
                 || credentials == null) {
-            throw new IllegalArgumentException("a part of the gateway's configuration is missing");
+            throw new IllegalArgumentException(
+                    "incomplete gateway configuration: no component of GatewayConfig may be null");
         }
     }
 

@@ -56,7 +56,8 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
             Files.deleteIfExists(path);
             return new GatewayErrors(path.toFile(), IoUtil.mapNewFile(path.toFile(), LENGTH));
         } catch (final IOException | UncheckedIOException unusable) {
-            LOGGER.warn("no file for the gateway's errors, stat will not show them: file={}", path, unusable);
+            LOGGER.warn(
+                    "cannot create the gateway's error log, so stat will not show its errors: file={}", path, unusable);
             return new GatewayErrors(path.toFile(), BufferUtil.allocateDirectAligned(LENGTH, Long.BYTES));
         }
     }

@@ -154,7 +154,8 @@ public final class WarmUp {
         try {
             return Files.createTempDirectory("fencegate-warm-up-");
         } catch (final IOException e) {
-            throw new UncheckedIOException("no warm-up without temporary files", e);
+            throw new UncheckedIOException(
+                    "cannot create a temporary directory for the warm-up; check java.io.tmpdir", e);
         }
     }
 
@@ -173,11 +174,11 @@ public final class WarmUp {
         }
         if (counters.answers(Verdict.STORAGE_FULL) > 0) {
             throw new UncheckedIOException(
-                    new IOException("no space for the journal of a warm-up: writes=" + sequence));
+                    new IOException("no space for the temporary warm-up journal: writes=" + sequence));
         }
         if (counters.answers(Verdict.ACCEPTED) != sequence) {
-            throw new IllegalStateException(
-                    "a warm-up went wrong: writes=" + sequence + " accepted=" + counters.answers(Verdict.ACCEPTED));
+            throw new IllegalStateException("the warm-up gateway did not accept all writes: writes=" + sequence
+                    + " accepted=" + counters.answers(Verdict.ACCEPTED));
         }
         offer(goodbye());
         while (counters.get(GatewayCounter.SESSIONS) > 0) {

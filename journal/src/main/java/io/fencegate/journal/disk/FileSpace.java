@@ -28,7 +28,7 @@ public final class FileSpace {
      */
     public static void check(final Path directory, final long length, final long freeFloorBytes) throws IOException {
         if (Files.getFileStore(directory).getUsableSpace() - length < freeFloorBytes) {
-            throw new IOException("free space would fall below the floor: freeFloorBytes=" + freeFloorBytes);
+            throw new IOException("free space would fall below the disk reserve: freeFloorBytes=" + freeFloorBytes);
         }
     }
 

@@ -66,7 +66,7 @@ public final class FileSystemKind {
         try {
             return new FileSystemKind(Files.getFileStore(existing).type());
         } catch (final IOException e) {
-            throw new UncheckedIOException("file system cannot be told: directory=" + existing, e);
+            throw new UncheckedIOException("cannot determine the file system type: directory=" + existing, e);
         }
     }
 
@@ -80,8 +80,8 @@ public final class FileSystemKind {
         if (REMOTE.contains(type)) {
             throw new JournalForeignException(
                     directory.toString(),
-                    "it is on a network file system, whose lock does not keep a second gateway away and whose sync does"
-                            + " not always tell the truth: type=" + type + "; a journal needs a disk of this machine");
+                    "it is on a network file system, where locking and syncing are unreliable: type=" + type
+                            + "; put the journal on a local disk");
         }
     }
 

@@ -276,7 +276,8 @@ public final class JournalDirectory {
         for (final Path path : list(root)) {
             if (!BEFORE_FIRST_START.matcher(path.getFileName().toString()).matches()) {
                 throw new JournalForeignException(
-                        root.toString(), "there is no checkpoint, but found=" + path.getFileName());
+                        root.toString(),
+                        "the directory has no checkpoint and is not empty: found=" + path.getFileName());
             }
         }
         return false;

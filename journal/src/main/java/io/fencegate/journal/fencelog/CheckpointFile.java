@@ -79,10 +79,11 @@ final class CheckpointFile implements AutoCloseable {
         final int index = window.find(HEADER_OFFSET);
         final MessageHeaderDecoder header = window.headerAt(HEADER_OFFSET);
         if (header.schemaId() != CheckpointDecoder.SCHEMA_ID || header.templateId() != CheckpointDecoder.TEMPLATE_ID) {
-            throw new JournalForeignException(window.file(), "it does not begin as a checkpoint does");
+            throw new JournalForeignException(window.file(), "the file has no checkpoint header");
         }
         if (index < 0) {
-            throw new JournalCorruptException(window.file(), HEADER_OFFSET, "checksum of the beginning is wrong");
+            throw new JournalCorruptException(
+                    window.file(), HEADER_OFFSET, "checksum mismatch in the checkpoint header");
         }
         final CheckpointDecoder begins = new CheckpointDecoder()
                 .wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());

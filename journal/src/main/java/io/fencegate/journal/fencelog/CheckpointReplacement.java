@@ -57,7 +57,7 @@ final class CheckpointReplacement implements CheckpointSteps {
                     FileChannel.open(directory.checkpointLock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 channel.lock();
                 if (isOvertaken(position)) {
-                    throw new IOException("a newer one was written meanwhile");
+                    throw new IOException("a newer checkpoint was written concurrently");
                 }
                 Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             }

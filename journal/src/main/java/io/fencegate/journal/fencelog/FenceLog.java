@@ -105,7 +105,7 @@ public final class FenceLog implements AutoCloseable {
             try {
                 return numberBehindUsed(directory);
             } catch (final NoSuchFileException removed) {
-                LOGGER.info("a checkpoint was written meanwhile: looking again: file={}", removed.getFile());
+                LOGGER.info("a concurrent checkpoint removed a file; retrying: file={}", removed.getFile());
             }
         }
     }
@@ -173,7 +173,7 @@ public final class FenceLog implements AutoCloseable {
         final LogFile following = next;
         if (following == null) {
             throw new IllegalStateException(
-                    "fence log has no room: directory=" + directory.root() + " appendedOffset=" + appendedOffset);
+                    "fence log is full: directory=" + directory.root() + " appendedOffset=" + appendedOffset);
         }
         appending.successor(following);
         appending = following;
@@ -286,7 +286,7 @@ public final class FenceLog implements AutoCloseable {
             return 1;
         } catch (final IOException e) {
             if (!diskFull) {
-                LOGGER.warn("no space to keep ahead of the fence log: directory={}", directory.root(), e);
+                LOGGER.warn("cannot preallocate the next fence log file: directory={}", directory.root(), e);
             }
             diskFull = true;
             return 0;
@@ -314,13 +314,14 @@ public final class FenceLog implements AutoCloseable {
 
     private void checkNotBroken() {
         if (broken) {
-            throw new IllegalStateException("fence log is broken by an earlier error: directory=" + directory.root());
+            throw new IllegalStateException(
+                    "fence log is unusable after an earlier I/O error: directory=" + directory.root());
         }
     }
 
     private UncheckedIOException broken(final String what, final IOException e) {
         broken = true;
-        return new UncheckedIOException("fence log is broken: directory=" + directory.root() + " failed=" + what, e);
+        return new UncheckedIOException("fence log I/O failed: directory=" + directory.root() + " failed=" + what, e);
     }
 
     /** Syncs what is left and closes the files. After both agents have stopped. */

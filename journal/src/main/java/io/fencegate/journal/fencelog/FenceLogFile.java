@@ -63,10 +63,10 @@ final class FenceLogFile implements AutoCloseable {
         final MessageHeaderDecoder header = window.headerAt(HEADER_OFFSET);
         if (header.schemaId() != FenceLogHeaderDecoder.SCHEMA_ID
                 || header.templateId() != FenceLogHeaderDecoder.TEMPLATE_ID) {
-            throw new JournalForeignException(file(), "it does not begin as a fence log does");
+            throw new JournalForeignException(file(), "the file has no fence log header");
         }
         if (index < 0) {
-            throw new JournalCorruptException(file(), HEADER_OFFSET, "checksum of the header is wrong");
+            throw new JournalCorruptException(file(), HEADER_OFFSET, "checksum mismatch in the fence log header");
         }
         final FenceLogHeaderDecoder logHeader = new FenceLogHeaderDecoder()
                 .wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
@@ -119,7 +119,8 @@ final class FenceLogFile implements AutoCloseable {
                     return true;
                 }
                 behindDefect = true;
-                entry.defect(begin + offset - ENTRIES_OFFSET, "entry is damaged: first byte in use at offset=" + used);
+                entry.defect(
+                        begin + offset - ENTRIES_OFFSET, "entry is damaged: first non-zero byte at offset=" + used);
                 offset += JournalLimits.ENTRY_ALIGNMENT;
                 return true;
             }

@@ -77,13 +77,13 @@ public final class RecordAdapter {
         header.wrap(buffer, offset);
         final long length = header.length();
         if (length < JournalLimits.RECORD_LENGTH_MIN || length > available) {
-            record.defect("record has an impossible length: length=" + length + " available=" + available);
+            record.defect("record has an invalid length: length=" + length + " available=" + available);
             return 0;
         }
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
                 || header.version() > MessageHeaderDecoder.SCHEMA_VERSION) {
             record.defect(
-                    "record of an unknown format: schemaId=" + header.schemaId() + " version=" + header.version());
+                    "record has an unknown format: schemaId=" + header.schemaId() + " version=" + header.version());
             return 0;
         }
         if (!decodeBlock(buffer, offset, (int) length, record)) {

@@ -132,7 +132,7 @@ final class SegmentFile implements AutoCloseable {
     boolean readHeader() throws IOException {
         // Records without a header may mean that a gateway wrote both during the search: then it is there now.
         if (!hasHeader && findsOnlyRecords() && findsOnlyRecords()) {
-            headerDefect = "segment's header is damaged";
+            headerDefect = "segment header is damaged";
             hasHeader = true;
         }
         return hasHeader;
@@ -201,7 +201,7 @@ final class SegmentFile implements AutoCloseable {
         if (holds(at, DOCUMENT_HEADER_LENGTH + (int) length)) {
             decodeInWindow(at, (int) length, record);
         } else {
-            record.defect("document ends behind the file: offset=" + at + " length=" + length);
+            record.defect("document extends past the end of the file: offset=" + at + " length=" + length);
         }
     }
 

@@ -56,7 +56,8 @@ public final class SegmentHeader {
         }
         return found.equals(expected)
                 ? null
-                : "segment stands in another's place: generation=" + found.generation() + " segment=" + found.number();
+                : "segment header does not match the file's path: generation=" + found.generation() + " segment="
+                        + found.number();
     }
 
     static int salt(final UnsafeBuffer buffer, final int offset) {

@@ -72,7 +72,7 @@ public final class SegmentRewrite {
             while (offset < end) {
                 final int length = channel.read(bytes.clear(), offset);
                 if (length <= 0) {
-                    throw new IOException("file ends too early: file=" + path + " offset=" + offset);
+                    throw new IOException("unexpected end of file: file=" + path + " offset=" + offset);
                 }
                 // Space that nobody has written reads as zeros, on disk or not.
                 if (FileBytes.usedIn(window, length) > 0) {

@@ -43,7 +43,7 @@ public record SegmentTail(Path file, long begin, long end, String name) {
                 at += copied;
             }
             if (at < end) {
-                throw new IOException("file ends too early: file=" + file + " offset=" + at);
+                throw new IOException("unexpected end of file: file=" + file + " offset=" + at);
             }
             out.force(true);
         } catch (final IOException e) {

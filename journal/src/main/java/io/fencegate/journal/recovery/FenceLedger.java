@@ -48,8 +48,7 @@ public final class FenceLedger implements AutoCloseable {
      */
     public String restore(final FenceState resource) {
         if (resource.handle() != memory.size()) {
-            return "handles of the checkpoint are not dense: handle=" + resource.handle() + " expected="
-                    + memory.size();
+            return "checkpoint handles are not consecutive: handle=" + resource.handle() + " expected=" + memory.size();
         }
         final String wrong = introduced(resource.handle(), resource.name());
         if (wrong != null) {
@@ -158,7 +157,7 @@ public final class FenceLedger implements AutoCloseable {
      */
     String floored(final long token) {
         if (token < floor) {
-            return "S3 is broken, the floor falls: floor=" + token + " before=" + floor;
+            return "S3 is violated, the token floor decreases: floor=" + token + " before=" + floor;
         }
         floor = token;
         return null;
@@ -195,7 +194,8 @@ public final class FenceLedger implements AutoCloseable {
         final long fence = UnsafeApi.getLong(memory.slot(handle) + tokenOffset);
         return token > fence
                 ? null
-                : "S3 is broken, the fence does not rise: handle=" + handle + " token=" + token + " fence=" + fence;
+                : "S3 is violated, the fence does not increase: handle=" + handle + " token=" + token + " fence="
+                        + fence;
     }
 
     private String introduced(final int handle, final DirectBuffer name) {
@@ -214,15 +214,16 @@ public final class FenceLedger implements AutoCloseable {
         final long slot = memory.slot(handle);
         final long token = UnsafeApi.getLong(slot + TOKEN);
         if (record.token() != token) {
-            return "S3 is broken, a write does not bear the fence's token: handle=" + handle + " token="
+            return "S3 is violated, a write's token differs from the fence: handle=" + handle + " token="
                     + record.token() + " fence=" + token;
         }
         if (token < floor) {
-            return "S3 is broken, a write is below the floor: handle=" + handle + " token=" + token + " floor=" + floor;
+            return "S3 is violated, a write is below the token floor: handle=" + handle + " token=" + token + " floor="
+                    + floor;
         }
         final long before = UnsafeApi.getLong(slot + LAST_TOKEN) == token ? UnsafeApi.getLong(slot + LAST_SEQUENCE) : 0;
         if (record.sequence() != before + 1) {
-            return "S4 is broken, sequences are not 1, 2, 3: handle=" + handle + " token=" + token + " sequence="
+            return "S4 is violated, sequences are not consecutive: handle=" + handle + " token=" + token + " sequence="
                     + record.sequence() + " expected=" + (before + 1);
         }
         UnsafeApi.putLong(slot + LAST_TOKEN, token);
@@ -241,7 +242,7 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     private static String unknown(final int handle, final int known) {
-        return "handle was never given: handle=" + handle + " resources=" + known;
+        return "handle was never assigned: handle=" + handle + " resources=" + known;
     }
 
     /** Least fence of every resource. @return its token, 0 for none */

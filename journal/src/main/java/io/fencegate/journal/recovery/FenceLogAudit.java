@@ -51,13 +51,13 @@ public final class FenceLogAudit {
         int count = 0;
         while (fenceLog.nextResource(told)) {
             if (told.handle() != count || !agrees()) {
-                throw corrupt("checkpoint does not say what the records say: handle=" + told.handle() + " name="
-                        + told.nameText());
+                throw corrupt(
+                        "checkpoint does not match the records: handle=" + told.handle() + " name=" + told.nameText());
             }
             count++;
         }
         if (checkpoint.floor() < replayed.floor()) {
-            throw corrupt("checkpoint does not say what the records say: floor=" + checkpoint.floor() + " journaled="
+            throw corrupt("checkpoint does not match the records: floor=" + checkpoint.floor() + " journaled="
                     + replayed.floor());
         }
         if (count != checkpoint.resources() || count < replayed.size()) {

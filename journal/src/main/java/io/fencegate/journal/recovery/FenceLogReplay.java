@@ -99,7 +99,7 @@ public final class FenceLogReplay {
             return entry.defect();
         }
         if (entry.fileOffset() != entry.foundOffset() || entry.foundOffset() != endOffset) {
-            return "entry stands in another's place: fileOffset=" + entry.fileOffset() + " expected=" + endOffset;
+            return "entry is at the wrong offset: fileOffset=" + entry.fileOffset() + " expected=" + endOffset;
         }
         return null;
     }
@@ -119,7 +119,7 @@ public final class FenceLogReplay {
             throw new JournalCorruptException(
                     source.file(),
                     endOffset,
-                    "fence log went back: it does not know generation=" + generationHighest + " last="
+                    "fence log is older than the journal: it lacks generation=" + generationHighest + " last="
                             + checkpoint.generationLast());
         }
     }

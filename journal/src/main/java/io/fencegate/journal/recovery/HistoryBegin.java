@@ -31,7 +31,9 @@ public final class HistoryBegin {
         JournalRecovery.replay(chain, records, ledger, target.position());
         if (chain.crc() != target.crc()) {
             throw new JournalCorruptException(
-                    records.file(), target.position(), "another record stands where history is to begin");
+                    records.file(),
+                    target.position(),
+                    "the record at the retention boundary has an unexpected checksum");
         }
         return new Checkpoint(
                 chain.generation(),

@@ -14,6 +14,6 @@ public final class JournalForeignException extends RuntimeException {
      * @param reason in words, with facts as {@code name=value}
      */
     public JournalForeignException(final String file, final String reason) {
-        super("not a journal that can be read: file=" + file + " reason: " + reason);
+        super("not a usable journal: file=" + file + " reason: " + reason);
     }
 }

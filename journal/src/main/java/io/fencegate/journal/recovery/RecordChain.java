@@ -114,7 +114,7 @@ public final class RecordChain {
             throw new JournalCorruptException(
                     source.file(),
                     checkpoint.position(),
-                    "checkpoint stands beyond the journal's end: its last record is not there");
+                    "checkpoint is past the end of the journal: its last record is missing");
         }
         if (record.kind() == RecordView.Kind.DEFECT) {
             return record.defect();
@@ -126,8 +126,8 @@ public final class RecordChain {
             throw new JournalCorruptException(
                     source.file(),
                     checkpoint.position(),
-                    "another record stands where the checkpoint ends: position=" + record.position() + " crc="
-                            + hex(record.crc()) + " expected=" + hex(checkpoint.crc()));
+                    "the checkpoint's last record differs from the stored record: position=" + record.position()
+                            + " crc=" + hex(record.crc()) + " expected=" + hex(checkpoint.crc()));
         }
         return null;
     }
@@ -142,7 +142,7 @@ public final class RecordChain {
             throw new JournalCorruptException(
                     source.file(),
                     position + 1,
-                    "generations do not rise: generation=" + source.generation() + " before=" + generationRead);
+                    "generations do not increase: generation=" + source.generation() + " before=" + generationRead);
         }
         generationRead = source.generation();
         inGeneration = true;
@@ -184,24 +184,24 @@ public final class RecordChain {
             return "positions are not contiguous: position=" + record.position() + " expected=" + (position + 1);
         }
         if (record.previousCrc() != crc) {
-            return "chain is broken: previousCrc=" + hex(record.previousCrc()) + " expected=" + hex(crc);
+            return "checksum chain is broken: previousCrc=" + hex(record.previousCrc()) + " expected=" + hex(crc);
         }
         if (record.syncedPosition() < 0 || record.syncedPosition() >= record.position()) {
-            return "synced position is impossible: syncedPosition=" + record.syncedPosition();
+            return "synced position is invalid: syncedPosition=" + record.syncedPosition();
         }
         return first ? defectOfStart(record) : defectOfRest(record);
     }
 
     private static String wrongChecksum(final RecordView record) {
-        return "checksum is wrong: crc=" + hex(record.crc()) + " computed=" + hex(record.crcComputed());
+        return "checksum mismatch: crc=" + hex(record.crc()) + " computed=" + hex(record.crcComputed());
     }
 
     private String defectOfStart(final RecordView record) {
         if (record.kind() != RecordView.Kind.GENERATION_STARTED) {
-            return "generation does not begin with its start: kind=" + record.kind();
+            return "generation does not begin with a start record: kind=" + record.kind();
         }
         if (record.generationStarted() != generationRead) {
-            return "generation stands in another's place: generation=" + record.generationStarted();
+            return "generation is in the wrong directory: generation=" + record.generationStarted();
         }
         if (record.journalId() != journalId) {
             return "generation belongs to another journal: journalId=" + Long.toHexString(record.journalId());
@@ -210,7 +210,7 @@ public final class RecordChain {
     }
 
     private String defectOfRest(final RecordView record) {
-        return record.kind() == RecordView.Kind.GENERATION_STARTED ? "generation starts twice" : null;
+        return record.kind() == RecordView.Kind.GENERATION_STARTED ? "generation has a second start record" : null;
     }
 
     private void remember(final RecordView record) {
@@ -275,7 +275,7 @@ public final class RecordChain {
         noteSynced(record);
         salvaged++;
         if (damage == null) {
-            final String reason = "record behind the readable end: position=" + record.position();
+            final String reason = "record found after the readable end: position=" + record.position();
             damage = new Cut(record.generation(), source.file(), position + 1, reason, 0);
         }
     }

@@ -48,8 +48,8 @@ public final class TailCut {
         final boolean isBehind = position > checkpoint.position();
         final Checkpoint begin = isBehind ? checkpoint : history.checkpoint();
         if (position < 2 || position <= begin.position()) {
-            throw new IllegalArgumentException(
-                    "nothing can be cut there: position=" + position + " lowest=" + Math.max(2, begin.position() + 1));
+            throw new IllegalArgumentException("cannot truncate from this position: position=" + position + " lowest="
+                    + Math.max(2, begin.position() + 1));
         }
         final FenceLogReplay fenceLog = FenceLogReplay.read(entries, isBehind ? kept : logged);
         // No cut brings back the fences that it has forgotten.
@@ -82,7 +82,9 @@ public final class TailCut {
         while (chain.position() < positionLast) {
             if (!chain.next(record)) {
                 throw new JournalCorruptException(
-                        records.file(), chain.position() + 1, "the journal ends before the cut: position=" + position);
+                        records.file(),
+                        chain.position() + 1,
+                        "the journal ends before the truncation point: position=" + position);
             }
             final String wrong = ledger.apply(record);
             if (wrong != null) {

@@ -85,7 +85,7 @@ public final class SegmentMaker {
             return make(new SegmentId(journalId, generation, number), length, isForFences);
         } catch (final RuntimeException e) {
             // So Chronicle tells of files that it cannot open.
-            throw new IOException("segment cannot be made: file=" + directory.segmentFile(generation, number), e);
+            throw new IOException("cannot create the segment: file=" + directory.segmentFile(generation, number), e);
         }
     }
 
@@ -140,7 +140,8 @@ public final class SegmentMaker {
         try {
             Jvm.getField(appender.getClass(), "writeLock").set(appender, WriteLock.NO_OP);
         } catch (final IllegalAccessException e) {
-            throw new IllegalStateException("this version of Chronicle Queue is not the one that is known", e);
+            throw new IllegalStateException(
+                    "unsupported Chronicle Queue version: cannot set the appender's writeLock", e);
         }
     }
 

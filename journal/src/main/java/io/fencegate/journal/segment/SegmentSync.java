@@ -61,7 +61,7 @@ final class SegmentSync {
 
     private void sync(final Segment segment) {
         if (isBroken) {
-            throw new IllegalStateException("journal is broken by an earlier error of its sync");
+            throw new IllegalStateException("journal is unusable after a failed sync; restart the gateway");
         }
         try {
             segment.sync();

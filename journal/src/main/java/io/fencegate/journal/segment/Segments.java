@@ -68,7 +68,10 @@ public final class Segments implements AutoCloseable {
         this.isSynced = isSynced;
         current = makeForStart(1);
         if (isFull) {
-            LOGGER.warn("the disk is full: only fences are taken: store={} freeFloorBytes={}", store, freeFloorBytes);
+            LOGGER.warn(
+                    "the disk is full; writes are refused, and opens use reserved space: store={} freeFloorBytes={}",
+                    store,
+                    freeFloorBytes);
         }
         sync = new SegmentSync(current, positionLast);
     }
@@ -78,7 +81,10 @@ public final class Segments implements AutoCloseable {
             isFull = !hasSpace();
             return maker.make(number, isFull ? START_LENGTH : length, isFull);
         } catch (final IOException e) {
-            throw new UncheckedIOException("there is no space to start a generation: store=" + store, e);
+            throw new UncheckedIOException(
+                    "cannot allocate the first segment of a new generation: store=" + store
+                            + "; check the free disk space",
+                    e);
         }
     }
 
@@ -121,7 +127,7 @@ public final class Segments implements AutoCloseable {
         if (isFence && segment.holdsFence(recordLength)) {
             return segment;
         }
-        throw new IllegalStateException("journal has no room: segment=" + segment.number() + " length=" + recordLength);
+        throw new IllegalStateException("journal is full: segment=" + segment.number() + " length=" + recordLength);
     }
 
     /**
@@ -210,17 +216,17 @@ public final class Segments implements AutoCloseable {
         triedNs = nowNs;
         try {
             if (!hasSpace()) {
-                full("free space would fall below the floor", null);
+                full("free space would fall below the disk reserve", null);
                 return 0;
             }
             last.next(maker.make(last.number() + 1, length, false));
         } catch (final IOException e) {
-            full("the next segment cannot be made", e);
+            full("cannot create the next segment", e);
             return 0;
         }
         if (isFull) {
             isFull = false;
-            LOGGER.info("there is space again, writes are taken: store={}", store);
+            LOGGER.info("disk space is available again; accepting writes: store={}", store);
         }
         return 1;
     }
@@ -229,7 +235,8 @@ public final class Segments implements AutoCloseable {
         if (!isFull) {
             isFull = true;
             LOGGER.warn(
-                    "the disk is full, writes are refused once segment={} is: {} store={} freeFloorBytes={}",
+                    "the disk is full; writes will be refused once segment={} fills up: {}"
+                            + " store={} freeFloorBytes={}",
                     current.number(),
                     reason,
                     store,
@@ -332,7 +339,7 @@ public final class Segments implements AutoCloseable {
             try {
                 maker.discard(last.next());
             } catch (final IOException e) {
-                throw new UncheckedIOException("prepared segment cannot be removed", e);
+                throw new UncheckedIOException("cannot remove the preallocated segment", e);
             }
         }
         long keptLength = START_RESERVE_LENGTH;
@@ -340,7 +347,7 @@ public final class Segments implements AutoCloseable {
             keptLength += maker.startLength();
             maker.keepBehind(last, keptLength);
         } catch (final IOException e) {
-            LOGGER.warn("the next start may find too little space: store={}", store, e);
+            LOGGER.warn("cannot reserve disk space for the next start: store={}", store, e);
         }
         close(last, keptLength);
     }

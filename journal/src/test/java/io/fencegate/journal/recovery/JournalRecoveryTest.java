@@ -83,7 +83,7 @@ class JournalRecoveryTest {
         assertEquals(5, plan.cut().position());
         assertEquals(1, plan.cut().salvaged());
         assertTrue(
-                plan.cut().reason().startsWith("checksum is wrong"), plan.cut().reason());
+                plan.cut().reason().startsWith("checksum mismatch"), plan.cut().reason());
     }
 
     @Test
@@ -94,7 +94,7 @@ class JournalRecoveryTest {
         final JournalCorruptException e = refuses();
         assertEquals(5, e.position());
         assertEquals("memory/gen-1", e.file());
-        assertTrue(e.reason().startsWith("checksum is wrong"), e.reason());
+        assertTrue(e.reason().startsWith("checksum mismatch"), e.reason());
     }
 
     @Test
@@ -147,7 +147,7 @@ class JournalRecoveryTest {
         oneGeneration();
         syncedPosition = 6;
         journal.at(4).previousCrc++;
-        assertTrue(refuses().reason().startsWith("chain is broken"));
+        assertTrue(refuses().reason().startsWith("checksum chain is broken"));
     }
 
     @Test
@@ -218,21 +218,21 @@ class JournalRecoveryTest {
         journal.fence(0, "orders", 9);
         final JournalCorruptException e = refuses();
         assertEquals(7, e.position());
-        assertTrue(e.reason().startsWith("S3 is broken"), e.reason());
+        assertTrue(e.reason().startsWith("S3 is violated"), e.reason());
     }
 
     @Test
     void aWriteUnderAnotherTokenThanTheFenceBreaksS3() {
         oneGeneration();
         journal.fence(0, "orders", 20).write(0, 10, 5);
-        assertTrue(refuses().reason().startsWith("S3 is broken"));
+        assertTrue(refuses().reason().startsWith("S3 is violated"));
     }
 
     @Test
     void aSequenceThatRepeatsOrSkipsBreaksS4() {
         oneGeneration();
         journal.write(0, 10, 4);
-        assertTrue(refuses().reason().startsWith("S4 is broken"));
+        assertTrue(refuses().reason().startsWith("S4 is violated"));
     }
 
     @Test
@@ -272,7 +272,7 @@ class JournalRecoveryTest {
     void aFenceLogThatWentBackIsCorruption() {
         oneGeneration();
         journal.start(2);
-        assertTrue(refuses().reason().startsWith("fence log went back"));
+        assertTrue(refuses().reason().startsWith("fence log is older than the journal"));
     }
 
     @Test
@@ -332,7 +332,7 @@ class JournalRecoveryTest {
         oneGeneration();
         journal.start(2).floor(12).write(0, 10, 5);
         fenceLog.generation(2);
-        assertTrue(refuses().reason().startsWith("S3 is broken, a write is below the floor"));
+        assertTrue(refuses().reason().startsWith("S3 is violated, a write is below the token floor"));
     }
 
     @Test
@@ -340,14 +340,14 @@ class JournalRecoveryTest {
         oneGeneration();
         fenceLog.generation(2).floor(12);
         journal.start(2).floor(11);
-        assertTrue(refuses().reason().startsWith("S3 is broken, the floor falls"));
+        assertTrue(refuses().reason().startsWith("S3 is violated, the token floor decreases"));
     }
 
     @Test
     void anEntryInAnothersPlaceIsCorruption() {
         oneGeneration();
         fenceLog.entries.get(0).fileOffset += 8;
-        assertTrue(refuses().reason().startsWith("entry stands in another's place"));
+        assertTrue(refuses().reason().startsWith("entry is at the wrong offset"));
     }
 
     /** The checkpoint tells of positions 1 to 4. */
@@ -373,7 +373,7 @@ class JournalRecoveryTest {
         journal.generations.get(1L).subList(3, 6).clear();
         final JournalCorruptException e = refuses();
         assertEquals(4, e.position());
-        assertTrue(e.reason().startsWith("checkpoint stands beyond the journal's end"), e.reason());
+        assertTrue(e.reason().startsWith("checkpoint is past the end of the journal"), e.reason());
     }
 
     @Test
@@ -400,7 +400,7 @@ class JournalRecoveryTest {
         journal.generations.get(1L).subList(4, 6).clear();
         final JournalCorruptException e = refuses();
         assertEquals(4, e.position());
-        assertTrue(e.reason().startsWith("checksum is wrong"), e.reason());
+        assertTrue(e.reason().startsWith("checksum mismatch"), e.reason());
     }
 
     @Test

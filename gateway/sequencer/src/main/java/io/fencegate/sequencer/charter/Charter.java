@@ -39,7 +39,7 @@ public record Charter(int members, long tickMs, LeaseLimits limits) {
                     new UnsafeBuffer(MessageDigest.getInstance(ALGORITHM).digest(text));
             return hash.getLong(0, ByteOrder.BIG_ENDIAN) >>> (Long.SIZE - FoundingTimer.VALUE_BITS);
         } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
+            throw new IllegalStateException("this JVM does not provide " + ALGORITHM, e);
         }
     }
 

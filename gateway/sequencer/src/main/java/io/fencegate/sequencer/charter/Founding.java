@@ -87,9 +87,9 @@ public final class Founding {
     public UnfitNodeException unfit() {
         return new UnfitNodeException(
                 Difference.CHARTER,
-                "this node's values differ from those that the cluster was founded with: " + charter
-                        + "; set them as on the other nodes, or, if this node is right, begin a new cluster;"
-                        + " limits of a cluster that lives are changed by a command, and never here");
+                "this node's settings differ from the cluster's bootstrap configuration: " + charter
+                        + "; use the same settings as the other nodes, or create a new cluster. To change the"
+                        + " limits of an existing cluster, use fencegate limits");
     }
 
     private void compare(final long digest) {

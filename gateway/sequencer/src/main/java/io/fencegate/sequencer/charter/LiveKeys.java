@@ -28,8 +28,8 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
         fingerprints = List.copyOf(fingerprints);
         final boolean isTwice = fingerprints.stream().distinct().count() < fingerprints.size();
         if (fingerprints.size() > KEYS_MAX || isTwice || fingerprints.isEmpty() != (revision == 0)) {
-            throw new IllegalStateException(
-                    "no such live keys: revision=" + revision + " keys=" + fingerprints.size() + " twice=" + isTwice);
+            throw new IllegalStateException("invalid set of live keys: revision=" + revision + " keys="
+                    + fingerprints.size() + " duplicates=" + isTwice);
         }
     }
 

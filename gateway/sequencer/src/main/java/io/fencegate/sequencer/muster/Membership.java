@@ -42,7 +42,7 @@ public record Membership(int memberId, int members, Standing standing, long inca
     public Membership {
         founders = List.copyOf(founders);
         if (founders.size() != members || memberId < 0 || memberId >= members || incarnation == 0) {
-            throw new IllegalArgumentException("no membership: memberId=" + memberId + " members=" + members
+            throw new IllegalArgumentException("invalid membership: memberId=" + memberId + " members=" + members
                     + " founders=" + founders.size() + " incarnation=" + incarnation);
         }
     }
@@ -117,7 +117,7 @@ public record Membership(int memberId, int members, Standing standing, long inca
                     Long.parseUnsignedLong(values.get("incarnation"), 16),
                     founders);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot be read: file=" + file, e);
+            throw new UncheckedIOException("cannot read the membership file: file=" + file, e);
         } catch (final RuntimeException damaged) {
             throw new DamagedFileException(file, damaged.getMessage());
         }
@@ -153,7 +153,7 @@ public record Membership(int memberId, int members, Standing standing, long inca
             sync(folder);
             sync(folder.getParent());
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot be written: file=" + folder.resolve(FILE_NAME), e);
+            throw new UncheckedIOException("cannot write the membership file: file=" + folder.resolve(FILE_NAME), e);
         }
     }
 

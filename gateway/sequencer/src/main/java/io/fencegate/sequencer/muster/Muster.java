@@ -218,8 +218,8 @@ public final class Muster {
         }
         return stricter.length() == 0
                 ? ""
-                : "lets everybody in, and others require a login: members=" + stricter
-                        + "; set sequencer.credentials.file here too";
+                : "does not require a login, but other members do: members=" + stricter
+                        + "; set sequencer.credentials.file on this node too";
     }
 
     /**
@@ -248,9 +248,9 @@ public final class Muster {
                     return decision(
                             Step.REFUSE,
                             founders,
-                            "this directory is older than what its member acknowledged: logEnd="
+                            "has an outdated directory that lacks log entries it acknowledged: logEnd="
                                     + own.log().end() + " logStartOfMember" + i + "=" + start
-                                    + "; move it away, and the node copies the log from the others");
+                                    + "; move the directory away so that the node copies the log from the other members");
                 }
             }
         }
@@ -262,10 +262,10 @@ public final class Muster {
             return decision(
                     Step.REFUSE,
                     founders,
-                    "this directory is of another cluster: founders=" + hex(founders) + " foundersOfOthers="
-                            + hex(others) + "; see sequencer.members and --dir");
+                    "has a directory that belongs to another cluster: founders=" + hex(founders) + " foundersOfOthers="
+                            + hex(others) + "; check sequencer.members and --dir");
         }
-        return decision(Step.WAIT, founders, "waits for a majority of its cluster: " + census(nowMs));
+        return decision(Step.WAIT, founders, "is waiting for a majority of its cluster: " + census(nowMs));
     }
 
     private Decision decideEmpty(final long nowMs, final MemberStatus own) {
@@ -288,17 +288,15 @@ public final class Muster {
             return decision(
                     Step.WAIT,
                     Membership.nobody(members),
-                    "has no log, and waits until all members say that they have none either: " + census(nowMs));
+                    "has no log and is waiting for all members to confirm that the cluster is new: " + census(nowMs));
         }
         final boolean hasSnapshot = others().anyMatch(i ->
                 isFresh(i, nowMs) && isOf(i, founders) && statuses[i].log().snapshotNewest() >= 0);
         if (countOf(nowMs, founders) >= majority() && hasSnapshot) {
-            return decision(Step.SEED, founders, "has no log, and copies it from the leader");
+            return decision(Step.SEED, founders, "has no log and is copying it from the leader");
         }
         return decision(
-                Step.AWAIT_SEED,
-                founders,
-                "has no log, and waits for a leader from which to copy it: " + census(nowMs));
+                Step.AWAIT_SEED, founders, "has no log and is waiting for a leader to copy it from: " + census(nowMs));
     }
 
     private boolean isFoundedWith(final MemberStatus status, final long incarnation) {

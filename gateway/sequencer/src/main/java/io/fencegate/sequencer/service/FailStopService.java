@@ -181,7 +181,8 @@ public final class FailStopService implements ClusteredService {
         listener.onStopped(
                 memberId,
                 StopReason.IMPOSSIBLE_STATE,
-                "the sequencer's state machine broke: member=" + memberId + " callback=" + callback + " cause=" + cause,
+                "the sequencer's state machine failed: member=" + memberId + " callback=" + callback + " cause="
+                        + cause,
                 cause);
         return new AgentTerminationException(cause);
     }

@@ -121,7 +121,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             final TimeUnit timeUnit,
             final int appVersion) {
         if (timeUnit != TimeUnit.MILLISECONDS) {
-            throw new IllegalStateException("the log's time is not in milliseconds: timeUnit=" + timeUnit);
+            throw new IllegalStateException("the cluster's time unit must be milliseconds: timeUnit=" + timeUnit);
         }
         tokens.onTerm(leadershipTermId);
         clock.advance(leadershipTermId, timestamp);
@@ -195,8 +195,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public void onBegin(final long logPosition, final long timerId, final boolean timerIsRunning) {
         if (logPosition != cluster.logPosition()) {
-            throw new IllegalStateException("a snapshot of another position: logPosition=" + logPosition + " expected="
-                    + cluster.logPosition());
+            throw new IllegalStateException("snapshot was taken at an unexpected log position: logPosition="
+                    + logPosition + " expected=" + cluster.logPosition());
         }
         timer.restore(timerId, timerIsRunning);
     }

@@ -88,7 +88,7 @@ final class AccessRecords {
                 principalAt + NAME_LENGTH_BYTES + (buffer.getShort(principalAt, ByteOrder.LITTLE_ENDIAN) & 0xFFFF);
         final String prefix = text(buffer, prefixAt, end);
         if (prefixAt + NAME_LENGTH_BYTES + prefix.getBytes(StandardCharsets.UTF_8).length != end) {
-            throw new SnapshotException("a snapshot's record of rules does not end with its last name");
+            throw new SnapshotException("snapshot access record does not end after its last name");
         }
         final AccessRule rule = new AccessRule(principal, prefix, decoder.rights());
         switch (decoder.kind()) {
@@ -103,7 +103,7 @@ final class AccessRecords {
                                 rule));
             case RULE -> state.onRule(rule);
             case PRINCIPAL -> owner = new Principal(principal);
-            default -> throw new SnapshotException("a snapshot's record of rules is of no kind: " + decoder.kind());
+            default -> throw new SnapshotException("snapshot access record has an unknown kind: " + decoder.kind());
         }
     }
 
@@ -123,7 +123,7 @@ final class AccessRecords {
         final int left = end - offset - NAME_LENGTH_BYTES;
         final int length = left < 0 ? -1 : buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
         if (left < 0 || length > left || length > WireLimits.NAME_LENGTH_MAX) {
-            throw new SnapshotException("a snapshot's record of rules has a bad name: length=" + length);
+            throw new SnapshotException("snapshot access record has an invalid name length: length=" + length);
         }
         return buffer.getStringWithoutLengthUtf8(offset + NAME_LENGTH_BYTES, length);
     }

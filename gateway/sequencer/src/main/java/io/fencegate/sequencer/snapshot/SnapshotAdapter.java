@@ -96,11 +96,11 @@ public final class SnapshotAdapter {
      */
     public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH || length > WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX) {
-            throw new SnapshotException("a snapshot's record has a bad length: length=" + length);
+            throw new SnapshotException("snapshot record has an invalid length: length=" + length);
         }
         header.wrap(buffer, offset);
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID || !SchemaHistory.SNAPSHOT.reads(header.version())) {
-            throw new SnapshotException("a snapshot's record is of another schema: schemaId=" + header.schemaId()
+            throw new SnapshotException("snapshot record has an unsupported schema: schemaId=" + header.schemaId()
                     + " version=" + header.version());
         }
         final int templateId = header.templateId();
@@ -109,8 +109,8 @@ public final class SnapshotAdapter {
             dispatch(templateId, buffer, offset, length);
         } catch (final IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new SnapshotException(
-                    "a snapshot can not be taken over: record=" + tally.records() + " template=" + templateId
-                            + " reason=" + e.getMessage(),
+                    "cannot load the snapshot: record=" + tally.records() + " template=" + templateId + " reason="
+                            + e.getMessage(),
                     e);
         }
         tally.onRecord(templateId, buffer, offset, length);
@@ -152,7 +152,7 @@ public final class SnapshotAdapter {
         final boolean mayHaveOwner =
                 templateId == SnapshotClientDecoder.TEMPLATE_ID || templateId == SnapshotWatchDecoder.TEMPLATE_ID;
         if (!isNext || isWhole() || access.hasOwner() && !mayHaveOwner) {
-            throw new SnapshotException("a snapshot's records are out of order: template=" + templateId + " after="
+            throw new SnapshotException("snapshot records are out of order: template=" + templateId + " after="
                     + templateIdLast + " record=" + tally.records());
         }
     }
@@ -323,21 +323,22 @@ public final class SnapshotAdapter {
         final int nameOffset = block + header.blockLength() + NAME_LENGTH_BYTES;
         final int length = buffer.getShort(block + header.blockLength(), ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
         if (length > WireLimits.NAME_LENGTH_MAX || nameOffset + length != end) {
-            throw new SnapshotException("a snapshot's record has a bad name: length=" + length);
+            throw new SnapshotException("snapshot record has an invalid name length: length=" + length);
         }
         return nameOffset;
     }
 
     private void checkBlock(final int blockLength, final int block, final int end) {
         if (header.blockLength() != actingLength(blockLength) || end - block < header.blockLength()) {
-            throw new SnapshotException("a snapshot's record has a bad block: blockLength=" + header.blockLength()
-                    + " expected=" + actingLength(blockLength) + " left=" + (end - block));
+            throw new SnapshotException("snapshot record has an invalid block length: blockLength="
+                    + header.blockLength() + " expected=" + actingLength(blockLength) + " left=" + (end - block));
         }
     }
 
     private static void check(final String what, final long said, final long found) {
         if (said != found) {
-            throw new SnapshotException("a snapshot is not whole: " + what + "=" + found + " expected=" + said);
+            throw new SnapshotException(
+                    "snapshot is incomplete or inconsistent: " + what + "=" + found + " expected=" + said);
         }
     }
 

@@ -32,7 +32,7 @@ public final class SnapshotChannel {
             while (result < 0) {
                 if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
                     throw new SnapshotException(
-                            "the archive takes no more records: result=" + Publication.errorString(result));
+                            "cannot write the snapshot to the archive: result=" + Publication.errorString(result));
                 }
                 idleStrategy.idle();
                 result = publication.offer(buffer, offset, length);
@@ -68,7 +68,7 @@ public final class SnapshotChannel {
                 throw failure[0];
             }
             if (fragments == 0 && (image.isClosed() || image.isEndOfStream())) {
-                throw new SnapshotException("a snapshot ends before its last record: position=" + image.position());
+                throw new SnapshotException("snapshot is truncated: position=" + image.position());
             }
             breath.onRecords(fragments);
             idleStrategy.idle(fragments);

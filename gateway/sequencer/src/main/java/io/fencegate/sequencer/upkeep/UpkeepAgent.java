@@ -118,7 +118,7 @@ public final class UpkeepAgent implements Agent {
         int work = aeron.conductorAgentInvoker().invoke();
         if (aeron.isClosed()) {
             // As it does once its thread stood still for too long: the counters that are read below are mapped no more.
-            throw new AgentTerminationException("the client of the upkeep has ended");
+            throw new AgentTerminationException("the maintenance agent's Aeron client is closed");
         }
         work += exchange.poll();
         if (nowMs >= nextLookMs) {
@@ -217,7 +217,7 @@ public final class UpkeepAgent implements Agent {
                 parts.onRefused(decision.fact());
                 return 1;
             }
-            default -> throw new IllegalStateException("no such step: step=" + decision.step());
+            default -> throw new IllegalStateException("unexpected membership step: step=" + decision.step());
         }
         tell(decision.fact());
         return 1;
@@ -231,7 +231,7 @@ public final class UpkeepAgent implements Agent {
     private int seed() {
         final SeedGoal goal = muster.seedGoal(membership.incarnation());
         if (goal == null) {
-            tell("copies the log, and waits to hear that all members know of it: unaware="
+            tell("is copying the log and waiting for all members to acknowledge that it has rejoined: unaware="
                     + muster.unaware(membership.incarnation()));
             return 0;
         }
@@ -252,7 +252,7 @@ public final class UpkeepAgent implements Agent {
         try (NodeStateFile votes = new NodeStateFile(place.cluster().toFile(), true, place.fileSyncLevel())) {
             votes.proposeMaxCandidateTermId(candidateTermId, extent.end(), clock.time());
         } catch (final IOException unwritable) {
-            throw new UncheckedIOException("cannot keep the term of the last vote", unwritable);
+            throw new UncheckedIOException("cannot store the term of the last vote", unwritable);
         }
     }
 
@@ -267,7 +267,7 @@ public final class UpkeepAgent implements Agent {
             return 0;
         }
         if (snapshots.isFailed(nowMs, extent.snapshotNewest(), isUnderWay)) {
-            errorHandler.onError(new ClusterException("a snapshot was asked for and did not come: member="
+            errorHandler.onError(new ClusterException("a requested snapshot did not complete: member="
                     + place.memberId() + " newest=" + extent.snapshotNewest() + " failed=" + snapshots.failures()));
         }
         final boolean isDue =
@@ -296,7 +296,7 @@ public final class UpkeepAgent implements Agent {
     private void tell(final String fact) {
         final String told = exchange.refused() == 0 || fact.isEmpty()
                 ? fact
-                : fact + "; somebody talks to it who is no other member: see sequencer.members and --node";
+                : fact + "; received status messages from an unrecognised sender: check sequencer.members and --node";
         if (!told.equals(progress)) {
             progress = told;
             if (!told.isEmpty()) {

@@ -107,7 +107,7 @@ class MusterTest {
 
         final Decision decision = decide(own);
         assertEquals(Step.REFUSE, decision.step());
-        assertTrue(decision.fact().contains("of another cluster: founders=a,b,c"), decision.fact());
+        assertTrue(decision.fact().contains("belongs to another cluster: founders=a,b,c"), decision.fact());
     }
 
     @Test
@@ -121,7 +121,7 @@ class MusterTest {
 
         final Decision decision = decide(lax);
         assertEquals(Step.REFUSE, decision.step());
-        assertTrue(decision.fact().contains("require a login: members=1;"), decision.fact());
+        assertTrue(decision.fact().contains("require a login, but other members do: members=1;"), decision.fact());
         assertEquals(Step.START, decide(strict).step());
         assertEquals("", muster.laxity(nowMs, strict));
         nowMs += SILENCE_MS + 1;

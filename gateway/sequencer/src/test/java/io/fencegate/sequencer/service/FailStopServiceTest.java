@@ -87,7 +87,7 @@ class FailStopServiceTest {
 
         assertSame(cause, thrown.getCause());
         assertEquals(
-                List.of("IMPOSSIBLE_STATE the sequencer's state machine broke: member=2 callback=" + callback
+                List.of("IMPOSSIBLE_STATE the sequencer's state machine failed: member=2 callback=" + callback
                         + " cause=" + cause),
                 told);
     }

@@ -80,7 +80,7 @@ class FoundingTest {
         assertEquals(Difference.CHARTER, stopped.difference());
         assertTrue(
                 stopped.getMessage()
-                        .startsWith("this node's values differ from those that the cluster was founded with: members=1"
+                        .startsWith("this node's settings differ from the cluster's bootstrap configuration: members=1"
                                 + " tickMs=100 leases=100 "),
                 stopped::getMessage);
         assertEquals(1, stopped.getMessage().lines().count());

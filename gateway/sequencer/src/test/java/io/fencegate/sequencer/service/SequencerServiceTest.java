@@ -181,7 +181,7 @@ class SequencerServiceTest {
 
         final SnapshotException moved = assertThrows(
                 SnapshotException.class, () -> new ServiceRig().startFrom(snapshot, rig.logPosition() + 32));
-        assertTrue(moved.getMessage().contains("another position"), moved::getMessage);
+        assertTrue(moved.getMessage().contains("unexpected log position"), moved::getMessage);
 
         final LeaseLimits others = new LeaseLimits(100, 10, 50, 20, 5, 4, 9, 60_000);
         final UnfitNodeException changed = assertThrows(

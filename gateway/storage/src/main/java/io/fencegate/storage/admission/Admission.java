@@ -101,7 +101,7 @@ final class Admission {
 
     /** Why it failed. */
     String reason() {
-        return login == null ? "it takes no answers" : "it does not log in";
+        return login == null ? "the client is not receiving responses" : "the client did not log in";
     }
 
     /** With what the names begin that the client may use, once it is admitted. */

@@ -131,7 +131,7 @@ public final class AdmissionAgent implements Agent {
 
     @Override
     public void onClose() {
-        listening.completeExceptionally(new IllegalStateException("the agent that admits clients has ended"));
+        listening.completeExceptionally(new IllegalStateException("the gateway's admission agent has stopped"));
         takeBack();
         admissions.forEach(Admission::abandon);
         farewells.close();
@@ -187,10 +187,11 @@ public final class AdmissionAgent implements Agent {
         for (Image image = arrivals.poll(); image != null; image = arrivals.poll()) {
             final Entrance entrance = entranceOf(image);
             if (!Endpoints.isTaken(image.subscription().channel(), image.termBufferLength())) {
-                rejections.add(
-                        new Rejection(image, "its log is too long: termLengthMax=" + Endpoints.UDP_TERM_LENGTH_MAX));
+                rejections.add(new Rejection(
+                        image,
+                        "the client's term buffer is too large: termLengthMax=" + Endpoints.UDP_TERM_LENGTH_MAX));
             } else if (image.joinPosition() != 0) {
-                rejections.add(new Rejection(image, "its session is gone: connect anew"));
+                rejections.add(new Rejection(image, "the client's session has ended: connect again"));
             } else if (!entrance.enter()) {
                 logins.onNoRoom();
                 rejections.add(new Rejection(image, Verdict.SESSION_LIMIT.name()));

@@ -24,15 +24,15 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     /** Checks that clients can come at all, and that both parts of UDP are there. */
     public Endpoints {
         if ((udpRequests == null) != (udpAnswers == null)) {
-            throw new IllegalArgumentException(
-                    "UDP needs an endpoint for requests and another for answers: udpRequests=" + udpRequests
-                            + " udpAnswers=" + udpAnswers);
+            throw new IllegalArgumentException("UDP needs both a request endpoint and a response endpoint: udpRequests="
+                    + udpRequests + " udpAnswers=" + udpAnswers);
         }
         if (udpRequests != null && udpRequests.equals(udpAnswers)) {
-            throw new IllegalArgumentException("UDP needs two endpoints: udpRequests=udpAnswers=" + udpRequests);
+            throw new IllegalArgumentException(
+                    "the UDP request and response endpoints must differ: udpRequests=udpAnswers=" + udpRequests);
         }
         if (!isIpc && udpRequests == null) {
-            throw new IllegalArgumentException("no endpoint: clients could not reach this gateway");
+            throw new IllegalArgumentException("no endpoint is configured: enable IPC or set the UDP endpoints");
         }
         checkEndpoint(udpRequests);
         checkEndpoint(udpAnswers);
@@ -84,7 +84,7 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
 
     private static void checkEndpoint(final String endpoint) {
         if (endpoint != null && !endpoint.matches("[^|?,\\s]+:\\d{1,5}")) {
-            throw new IllegalArgumentException("not host:port: endpoint=" + endpoint);
+            throw new IllegalArgumentException("endpoint must be host:port: endpoint=" + endpoint);
         }
     }
 }

@@ -53,7 +53,7 @@ final class ImagesInUse {
             return MethodHandles.privateLookupIn(Image.class, MethodHandles.lookup())
                     .findVarHandle(Image.class, "logBuffers", LogBuffers.class);
         } catch (final ReflectiveOperationException changed) {
-            throw new IllegalStateException("cannot reach an image's log in this version of Aeron", changed);
+            throw new IllegalStateException("unsupported Aeron version: cannot access Image.logBuffers", changed);
         }
     }
 }

@@ -118,7 +118,10 @@ public final class CheckpointAgent implements Agent {
             onMissed.run();
             errors.onError(e);
             if (!isMissed) {
-                LOGGER.warn("no checkpoint for now, the older one counts: directory={}", config.directory(), e);
+                LOGGER.warn(
+                        "cannot write a checkpoint; keeping the previous one and retrying later: directory={}",
+                        config.directory(),
+                        e);
             }
             isMissed = true;
         }
@@ -151,7 +154,7 @@ public final class CheckpointAgent implements Agent {
                 removed = removed.and(retention.keepSince(sinceNs, TRIM_LENGTH));
             }
             if (removed.segments() > 0) {
-                LOGGER.info("old history was removed: {}", removed);
+                LOGGER.info("retention removed old history: {}", removed);
             }
             final boolean isLater = removed.positionFirst() > positionFirst;
             positionFirst = removed.positionFirst();
@@ -162,7 +165,7 @@ public final class CheckpointAgent implements Agent {
             }
             errors.onError(e);
             // What is damaged there no start reads: the gateway serves on, and an operator has the evidence.
-            LOGGER.warn("old history was not removed: directory={}", config.directory(), e);
+            LOGGER.warn("retention failed to remove old history: directory={}", config.directory(), e);
             return false;
         }
     }

@@ -121,6 +121,7 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
     }
 
     private static IllegalStateException unwelcomed(final Session session) {
-        return new IllegalStateException("nobody is welcomed while recovering: session=" + session.number());
+        return new IllegalStateException(
+                "unexpected request: no session is established during recovery: session=" + session.number());
     }
 }

@@ -9,52 +9,52 @@ public enum GatewayCounter {
     STATE(5100, "state", false, "1 recovering, 2 serving, 3 closed"),
 
     /** Sessions, welcomed or not. */
-    SESSIONS(5101, "sessions", false, "welcomed or not"),
+    SESSIONS(5101, "sessions", false, "open sessions, including those still connecting"),
 
     /** Sessions that were ended because their answers were not taken. */
-    SESSIONS_ENDED(5102, "sessionsEnded", true, "because their answers were not taken"),
+    SESSIONS_ENDED(5102, "sessionsEnded", true, "sessions closed because the client did not read its responses"),
 
     /** Syncs that answers waited for: writes by syncs is how many share one. */
-    SYNCS(5103, "syncs", true, "of the journal, before its answers leave"),
+    SYNCS(5103, "syncs", true, "journal syncs that responses waited for"),
 
     /** Looks for the keys of the seals that found none. */
-    KEY_FAILURES(5104, "keyFailures", true, "looks for keys that found none"),
+    KEY_FAILURES(5104, "keyFailures", true, "failed attempts to reload the seal keys"),
 
     /** Position of the journal's last record. */
-    JOURNAL_POSITION(5105, "journalPosition", false, "of the last record"),
+    JOURNAL_POSITION(5105, "journalPosition", false, "position of the last record"),
 
     /** Highest position known to be on disk. */
     JOURNAL_SYNCED(5106, "journalSynced", false, "highest position known to be on disk"),
 
     /** Number of the journal's segment that is being written. */
-    JOURNAL_SEGMENT(5107, "journalSegment", false, "being written"),
+    JOURNAL_SEGMENT(5107, "journalSegment", false, "number of the segment being written"),
 
     /** 1 while there is no space for the journal's next segment. */
-    DISK_FULL(5108, "diskFull", false, "1 while there is no space for a next segment"),
+    DISK_FULL(5108, "diskFull", false, "1 while there is no space for the next segment"),
 
     /** Bytes that writes may still take before the journal needs another segment. */
-    JOURNAL_RESERVE(5109, "journalReserve", false, "bytes for writes in the segments that are there"),
+    JOURNAL_RESERVE(5109, "journalReserve", false, "bytes left for writes in the allocated segments"),
 
     /** Answers: a counter for each verdict. */
     ANSWERS(5110, "answers", Verdict.values()),
 
     /** Bytes of the payloads that were accepted. */
-    PAYLOAD_BYTES(5111, "payloadBytes", true, "of accepted writes"),
+    PAYLOAD_BYTES(5111, "payloadBytes", true, "total payload bytes of accepted writes"),
 
     /** How often the way to a client became blocked. */
-    BACK_PRESSURE(5112, "backPressure", true, "how often the way to a client became blocked"),
+    BACK_PRESSURE(5112, "backPressure", true, "times a client's response channel became blocked"),
 
     /** Longest turn of the line that had work, in nanoseconds. */
-    TURN_LONGEST(5113, "turnLongestNs", false, "of the line, with work to do"),
+    TURN_LONGEST(5113, "turnLongestNs", false, "longest event loop duty cycle that did work"),
 
     /** Turns of the line that took longer than {@link #TURN_LONG_NS}. */
-    TURNS_LONG(5114, "turnsLong", true, "of the line, above a millisecond"),
+    TURNS_LONG(5114, "turnsLong", true, "event loop duty cycles longer than 1 ms"),
 
     /** Checkpoints that could not be written for now: the next start replays more. */
-    CHECKPOINTS_MISSED(5115, "checkpointsMissed", true, "tried again later"),
+    CHECKPOINTS_MISSED(5115, "checkpointsMissed", true, "checkpoints that failed and were postponed"),
 
     /** Replays that are under way. */
-    REPLAYS(5116, "replays", false, "under way"),
+    REPLAYS(5116, "replays", false, "replays in progress"),
 
     /** Replays that were refused, or ended by the gateway before everything was sent: a counter for each verdict. */
     REPLAYS_REFUSED(
@@ -70,7 +70,7 @@ public enum GatewayCounter {
             Verdict.OVERLOADED),
 
     /** Sessions that may be welcomed at a time. */
-    SESSIONS_MAX(5118, "sessionsMax", false, "that may be welcomed at a time"),
+    SESSIONS_MAX(5118, "sessionsMax", false, "limit on established sessions"),
 
     /** Clients that were sent away before they could say anything, of either kind: those with sessions, and replays. */
     CLIENTS_REFUSED(5119, "clientsRefused", Verdict.SESSION_LIMIT);

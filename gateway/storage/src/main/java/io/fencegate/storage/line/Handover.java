@@ -48,7 +48,7 @@ public final class Handover {
     public void giveBack(final ClientChannel channel, final SessionEnd reason) {
         channel.end(reason);
         if (!left.offer(channel)) {
-            throw new IllegalStateException("more clients leave than came: capacity=" + left.capacity());
+            throw new IllegalStateException("the queue of departing clients is full: capacity=" + left.capacity());
         }
     }
 
@@ -59,7 +59,7 @@ public final class Handover {
      */
     public void admit(final ClientChannel channel) {
         if (!admitted.offer(channel)) {
-            throw new IllegalStateException("more clients came than may: capacity=" + admitted.capacity());
+            throw new IllegalStateException("the queue of admitted clients is full: capacity=" + admitted.capacity());
         }
     }
 

@@ -49,13 +49,13 @@ public final class PatientDriver {
         AtomicCounter counter = aeron.getCounter(id);
         while (counter == null) {
             if (Thread.currentThread().isInterrupted()) {
-                throw new AeronException("interrupted while the media driver did not answer");
+                throw new AeronException("interrupted while waiting for the media driver");
             }
             if (!isTold && System.nanoTime() - beganNs > TOLD_AFTER_NS) {
                 isTold = true;
-                LOGGER.warn(
-                        "the media driver lives but does not answer yet, as when a process was killed while it talked"
-                                + " to it: waiting until the driver gives that one up (aeron.client.liveness.timeout)");
+                LOGGER.warn("the media driver is running but not responding, possibly because a client was killed"
+                        + " while sending it a command; waiting for the driver to time out that client"
+                        + " (aeron.client.liveness.timeout)");
             }
             LockSupport.parkNanos(LOOK_NS);
             counter = aeron.getCounter(id);

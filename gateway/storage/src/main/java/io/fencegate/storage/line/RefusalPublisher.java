@@ -39,7 +39,7 @@ final class RefusalPublisher implements Outlet {
             case REQUEST_REFUSED:
                 return requestRefused(answer);
             default:
-                throw new IllegalStateException("no refusal: kind=" + answer.kind());
+                throw new IllegalStateException("response is not a refusal: kind=" + answer.kind());
         }
     }
 

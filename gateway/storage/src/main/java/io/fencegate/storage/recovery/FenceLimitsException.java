@@ -8,8 +8,8 @@ public final class FenceLimitsException extends RuntimeException {
 
     FenceLimitsException(
             final String directory, final int resources, final long nameBytes, final OffHeapFenceTable fences) {
-        super("the journal has more fences than there is room for: directory=" + directory + " resources=" + resources
-                + " resourcesMax=" + fences.capacity() + " nameBytes=" + nameBytes + " nameBytesMax="
+        super("the journal's fences do not fit in the configured fence table: directory=" + directory + " resources="
+                + resources + " resourcesMax=" + fences.capacity() + " nameBytes=" + nameBytes + " nameBytesMax="
                 + fences.nameBytesMax());
     }
 }

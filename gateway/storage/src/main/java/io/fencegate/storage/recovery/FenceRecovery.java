@@ -60,8 +60,8 @@ public final class FenceRecovery implements RecoveryHandler {
                 resource.runningCrc(),
                 lastRecord);
         if (handle != resource.handle()) {
-            throw new IllegalStateException(
-                    "another handle than before: handle=" + resource.handle() + " restored=" + handle);
+            throw new IllegalStateException("recovery assigned a different handle to a resource: handle="
+                    + resource.handle() + " restored=" + handle);
         }
     }
 }

@@ -10,6 +10,6 @@ public final class SealKeyMissingException extends RuntimeException {
      * @param directory of the journal
      */
     public SealKeyMissingException(final String directory) {
-        super("the journal was sealed, and no key is configured: directory=" + directory);
+        super("the journal requires a seal key, but none is configured: directory=" + directory);
     }
 }

@@ -101,7 +101,10 @@ public final class ReplaySource implements AutoCloseable {
     void tell(final RuntimeException cause) {
         errors.onError(cause);
         if (told.size() < TOLD_MAX && told.add(String.valueOf(cause.getMessage()))) {
-            LOGGER.error("a record cannot be told, the gateway serves on: directory={}", directory, cause);
+            LOGGER.error(
+                    "cannot read a record for a client; the gateway continues to serve: directory={}",
+                    directory,
+                    cause);
         }
     }
 

@@ -25,7 +25,7 @@ public final class AnswerQueue {
      */
     public AnswerQueue(final int capacity) {
         if (capacity < 1) {
-            throw new IllegalArgumentException("no such queue: capacity=" + capacity);
+            throw new IllegalArgumentException("response queue capacity must be positive: capacity=" + capacity);
         }
         this.capacity = capacity;
         places = new Answer[capacity + 1];
@@ -57,7 +57,7 @@ public final class AnswerQueue {
      */
     public Answer reserve() {
         if (!hasRoom()) {
-            throw new IllegalStateException("no room for an answer: count=" + count + " capacity=" + capacity);
+            throw new IllegalStateException("the response queue is full: count=" + count + " capacity=" + capacity);
         }
         return places[at(count)];
     }

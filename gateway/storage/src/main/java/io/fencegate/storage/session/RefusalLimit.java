@@ -40,7 +40,8 @@ public final class RefusalLimit {
      */
     public RefusalLimit(final FenceTable fences, final int perSecond) {
         if (perSecond < 1 || perSecond > COUNT_MAX) {
-            throw new IllegalArgumentException("no such limit: perSecond=" + perSecond);
+            throw new IllegalArgumentException(
+                    "the limit on journaled refusals must be 1 to 4095: perSecond=" + perSecond);
         }
         this.fences = fences;
         this.perSecond = perSecond;

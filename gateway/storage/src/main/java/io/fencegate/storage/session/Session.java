@@ -57,7 +57,7 @@ public final class Session {
      */
     public void welcome(final long number, final long clientId) {
         if (state != SessionState.HELLO_AWAITED || number == FenceTable.NO_SESSION) {
-            throw new IllegalStateException("no welcome now: state=" + state + " number=" + number);
+            throw new IllegalStateException("cannot establish the session: state=" + state + " number=" + number);
         }
         this.number = number;
         this.clientId = clientId;

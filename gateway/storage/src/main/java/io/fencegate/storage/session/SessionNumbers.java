@@ -22,7 +22,8 @@ public final class SessionNumbers {
      */
     public SessionNumbers(final long generation) {
         if (generation < 1 || generation > GENERATION_MAX) {
-            throw new IllegalArgumentException("no session numbers: generation=" + generation);
+            throw new IllegalArgumentException(
+                    "generation is out of range for session numbers: generation=" + generation);
         }
         this.generation = generation;
     }
@@ -35,7 +36,8 @@ public final class SessionNumbers {
      */
     public long next() {
         if (count == COUNT_MAX) {
-            throw new IllegalStateException("session numbers are used up: generation=" + generation);
+            throw new IllegalStateException(
+                    "session numbers are exhausted: generation=" + generation + "; restart the gateway");
         }
         return generation << Integer.SIZE | ++count;
     }
