@@ -23,6 +23,7 @@ final class WriterRoutes {
     void add(final int handle, final WriterSession writer) {
         final WriterSession before = newestByHandle.put(handle, writer);
         olders.removeIf(older -> older.writer().isOver());
+        newestByHandle.values().removeIf(other -> other != writer && other.isOver());
         if (before != null && before.grant().token() != writer.grant().token()) {
             olders.add(new Older(handle, before));
         }
@@ -31,7 +32,7 @@ final class WriterRoutes {
     /** The writer, or null. */
     WriterSession find(final int handle, final long token) {
         final WriterSession newest = newestByHandle.get(handle);
-        return newest == null || newest.grant().token() == token ? newest : findOlder(handle, token);
+        return newest != null && newest.grant().token() == token ? newest : findOlder(handle, token);
     }
 
     /** Handle of the resource that a writer has opened in this session; {@link #NO_HANDLE} if it has not. */
