@@ -14,25 +14,24 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Settings of a client, checked when made. Nothing is opened by it. Start from {@link #of} and change what differs with
- * the {@code with…} methods.
+ * The settings of a {@link FencegateClient}. Start with {@link #of} and adjust them with the {@code with} methods.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param aeronDirectoryName directory of the media driver, which runs outside of this client
- * @param clientId 64 bits that name this client process as a holder; random by default. Give it only to go on with the
- *     tickets of an earlier process of the same holder: a paused process and its successor must not be one holder
- * @param ingressEndpoints the sequencer's nodes as {@code 0=host:port,1=host:port}, or null: no sequencer
- * @param egressChannel on which the sequencer answers; its endpoint is an address of this machine
- * @param gatewayChannel {@code aeron:ipc}, or {@code aeron:udp?endpoint=host:port|control=host:port} with the gateway's
- *     addresses for requests and for answers, or null: no gateway
- * @param times how long calls and their attempts last, and the pauses before a lost connection is begun anew
- * @param connectTimeoutNs longest time to find a live media driver, and how long one that is not heard of counts as
- *     alive, in nanoseconds
- * @param writer settings of the client's writers
- * @param login as whom the client logs in at sequencer and gateway, where they ask for that
- * @param idleStrategies creates the strategies by which blocking calls wait for a response
- * @param clientIdPolicy whether clients share {@code clientId}; {@link FencegateClient#clientId()} returns the id in use
+ * @param aeronDirectoryName the directory of a running Aeron media driver
+ * @param clientId the holder's identity, random by default; see {@link #withClientId}
+ * @param ingressEndpoints the sequencer nodes as {@code 0=host:port,1=host:port}, or null for no sequencer
+ * @param egressChannel the channel for sequencer responses; its endpoint must be a local address
+ * @param gatewayChannel {@code aeron:ipc}, {@code aeron:udp?endpoint=host:port|control=host:port} with the gateway's
+ *     request and response addresses, or null for no gateway
+ * @param times the call timeouts and reconnect delays
+ * @param connectTimeoutNs how long to wait for a media driver, and how long a silent driver counts as alive, in
+ *     nanoseconds
+ * @param writer the settings of each writer
+ * @param login the credentials for the sequencer and the gateway
+ * @param idleStrategies creates the idle strategies of blocking calls
+ * @param clientIdPolicy whether clients share {@code clientId}; {@link FencegateClient#clientId()} returns the ID in
+ *     use
  */
 public record ClientConfig(
         String aeronDirectoryName,
@@ -46,28 +45,42 @@ public record ClientConfig(
         Login login,
         Supplier<IdleStrategy> idleStrategies,
         ClientIdPolicy clientIdPolicy) {
-    /** Egress channel where none is given: any free port of the loopback interface. */
+    /** The default egress channel: any free port on the loopback interface. */
     public static final String EGRESS_CHANNEL_DEFAULT = "aeron:udp?endpoint=localhost:0";
 
-    /** Call timeout where none is given, in nanoseconds. */
+    /** The default call timeout, 10 seconds, in nanoseconds. */
     public static final long CALL_TIMEOUT_DEFAULT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Attempt timeout where none is given, in nanoseconds. */
+    /** The default timeout of a call's first attempt, 1 second, in nanoseconds. */
     public static final long ATTEMPT_TIMEOUT_DEFAULT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Connect timeout where none is given, in nanoseconds. */
+    /** The default connect timeout, 5 seconds, in nanoseconds. */
     public static final long CONNECT_TIMEOUT_DEFAULT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** First pause before a lost connection is begun anew where none is given, in nanoseconds. */
+    /** The default first reconnect delay, 50 milliseconds, in nanoseconds. */
     public static final long RECONNECT_FIRST_DEFAULT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Longest pause before a lost connection is begun anew where none is given, in nanoseconds. */
+    /** The default longest reconnect delay, 2 seconds, in nanoseconds. */
     public static final long RECONNECT_LONGEST_DEFAULT_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** How blocking calls wait by default: they spin and yield briefly, then sleep. */
     public static final Supplier<IdleStrategy> IDLE_STRATEGIES_DEFAULT = ResponseIdleStrategy::new;
 
-    /** Settings with an explicit clientId and the default idle strategy; the parameters are the record's components. */
+    /**
+     * Creates settings with an explicit client ID and the default idle strategy.
+     *
+     * @param aeronDirectoryName the directory of a running Aeron media driver
+     * @param clientId the holder's identity, random by default; see {@link #withClientId}
+     * @param ingressEndpoints the sequencer nodes as {@code 0=host:port,1=host:port}, or null for no sequencer
+     * @param egressChannel the channel for sequencer responses; its endpoint must be a local address
+     * @param gatewayChannel {@code aeron:ipc}, {@code aeron:udp?endpoint=host:port|control=host:port} with the
+     *     gateway's request and response addresses, or null for no gateway
+     * @param times the call timeouts and reconnect delays
+     * @param connectTimeoutNs how long to wait for a media driver, and how long a silent driver counts as alive, in
+     *     nanoseconds
+     * @param writer the settings of each writer
+     * @param login the credentials for the sequencer and the gateway
+     */
     public ClientConfig(
             final String aeronDirectoryName,
             final long clientId,
@@ -92,7 +105,25 @@ public record ClientConfig(
                 ClientIdPolicy.EXPLICIT);
     }
 
-    /** Checks the settings. */
+    /**
+     * Validates the settings.
+     *
+     * @param aeronDirectoryName the directory of a running Aeron media driver
+     * @param clientId the holder's identity, random by default; see {@link #withClientId}
+     * @param ingressEndpoints the sequencer nodes as {@code 0=host:port,1=host:port}, or null for no sequencer
+     * @param egressChannel the channel for sequencer responses; its endpoint must be a local address
+     * @param gatewayChannel {@code aeron:ipc}, {@code aeron:udp?endpoint=host:port|control=host:port} with the
+     *     gateway's request and response addresses, or null for no gateway
+     * @param times the call timeouts and reconnect delays
+     * @param connectTimeoutNs how long to wait for a media driver, and how long a silent driver counts as alive, in
+     *     nanoseconds
+     * @param writer the settings of each writer
+     * @param login the credentials for the sequencer and the gateway
+     * @param idleStrategies creates the idle strategies of blocking calls
+     * @param clientIdPolicy whether clients share {@code clientId}; {@link FencegateClient#clientId()} returns the ID
+     *     in use
+     * @throws IllegalArgumentException if the connect timeout is not positive
+     */
     public ClientConfig {
         Objects.requireNonNull(aeronDirectoryName, "aeronDirectoryName");
         Objects.requireNonNull(egressChannel, "egressChannel");
@@ -108,9 +139,9 @@ public record ClientConfig(
     }
 
     /**
-     * Settings with a different random clientId for each client, the default timeouts, and neither sequencer nor gateway yet.
+     * Creates default settings with no sequencer and no gateway. Each client gets its own random ID.
      *
-     * @param aeronDirectoryName directory of the media driver
+     * @param aeronDirectoryName the directory of a running Aeron media driver
      * @return the settings
      */
     public static ClientConfig of(final String aeronDirectoryName) {
@@ -133,7 +164,13 @@ public record ClientConfig(
                 ClientIdPolicy.unique());
     }
 
-    /** Makes every client of these settings act as one given holder. @param id of that holder @return changed settings */
+    /**
+     * Makes every client with these settings act as the same holder. Use it only to continue with the tickets of a
+     * process that has exited: a paused process and its successor must not share an ID.
+     *
+     * @param id the holder's client ID
+     * @return a copy with the change
+     */
     public ClientConfig withClientId(final long id) {
         return with(copy -> {
             copy.clientId = id;
@@ -141,17 +178,22 @@ public record ClientConfig(
         });
     }
 
-    /** Names the sequencer. @param endpoints of its nodes, {@code 0=host:port,…} @return changed settings */
+    /**
+     * Sets the sequencer's address.
+     *
+     * @param endpoints the ingress endpoints, as {@code 0=host:port,1=host:port}
+     * @return a copy with the change
+     */
     public ClientConfig withSequencer(final String endpoints) {
         return withSequencer(endpoints, egressChannel);
     }
 
     /**
-     * Names the sequencer, and where it shall answer.
+     * Sets the sequencer's address and the channel for its responses.
      *
-     * @param endpoints of its nodes, {@code 0=host:port,…}
-     * @param channel on which it answers
-     * @return changed settings
+     * @param endpoints the ingress endpoints, as {@code 0=host:port,1=host:port}
+     * @param channel the egress channel, with a local endpoint that the nodes can reach
+     * @return a copy with the change
      */
     public ClientConfig withSequencer(final String endpoints, final String channel) {
         return with(copy -> {
@@ -160,7 +202,12 @@ public record ClientConfig(
         });
     }
 
-    /** Names the gateway. @param channel of its requests @return changed settings */
+    /**
+     * Sets the gateway's address.
+     *
+     * @param channel the Aeron channel; see {@link #gatewayChannel()}
+     * @return a copy with the change
+     */
     public ClientConfig withGateway(final String channel) {
         return with(copy -> copy.gatewayChannel = channel);
     }
@@ -168,22 +215,24 @@ public record ClientConfig(
     /**
      * Sets the timeouts, in nanoseconds.
      *
-     * @param callNs longest time of a blocking call; an acquire that waits adds its wait. Time in which the whole
-     *     process stood still counts as at most a second
-     * @param attemptNs first attempt within a call; doubled at each repeat
-     * @param connectNs longest time to find a live media driver
-     * @return changed settings
+     * @param callNs the limit for a blocking call, to which an acquire adds its wait; a pause of the whole process
+     *     counts as at most one second
+     * @param attemptNs the timeout of a call's first attempt; doubles with each retry
+     * @param connectNs how long to wait for a media driver
+     * @return a copy with the change
+     * @throws IllegalArgumentException if a timeout is not positive, or {@code attemptNs} exceeds {@code callNs}
      */
     public ClientConfig withTimeouts(final long callNs, final long attemptNs, final long connectNs) {
         return with(new CallTimes(callNs, attemptNs, times.reconnectFirstNs(), times.reconnectLongestNs()), connectNs);
     }
 
     /**
-     * Sets the pauses before a lost connection is begun anew, in nanoseconds. Half of each pause is drawn by lot.
+     * Sets the reconnect backoff, in nanoseconds. Half of each delay is random jitter.
      *
-     * @param firstNs the first pause; doubled at each failure
-     * @param longestNs the longest pause
-     * @return changed settings
+     * @param firstNs the first delay; doubles with each failure
+     * @param longestNs the longest delay
+     * @return a copy with the change
+     * @throws IllegalArgumentException if {@code firstNs} is not positive or exceeds {@code longestNs}
      */
     public ClientConfig withReconnect(final long firstNs, final long longestNs) {
         return with(
@@ -203,44 +252,54 @@ public record ClientConfig(
         return copy.build();
     }
 
-    /** Sets up the writers. @param settings of each writer @return changed settings */
+    /**
+     * Sets the writer settings.
+     *
+     * @param settings the settings of each writer
+     * @return a copy with the change
+     */
     public ClientConfig withWriter(final WriterConfig settings) {
         return with(copy -> copy.writer = settings);
     }
 
     /**
-     * Logs in at sequencer and gateway, where they ask for that.
+     * Sets the credentials for the sequencer and the gateway.
      *
-     * @param name of the principal
-     * @param secret of the principal
-     * @return changed settings
-     * @throws IllegalArgumentException if it is no name, or no secret
+     * @param name the principal's name
+     * @param secret the secret, 12 to 1,024 bytes in UTF-8
+     * @return a copy with the change
+     * @throws IllegalArgumentException if the name or the secret's length is invalid
      */
     public ClientConfig withCredentials(final String name, final String secret) {
         return withLogin(Login.of(name, secret));
     }
 
-    /** Logs in at sequencer and gateway. @param other as whom @return changed settings */
+    /**
+     * Sets the login for the sequencer and the gateway.
+     *
+     * @param other the login, or {@link Login#NONE}
+     * @return a copy with the change
+     */
     public ClientConfig withLogin(final Login other) {
         return with(copy -> copy.login = other);
     }
 
     /**
-     * Sets how blocking calls wait for a response, such as {@code BusySpinIdleStrategy::new} on a core of the caller's own.
+     * Sets how blocking calls wait, for example {@code BusySpinIdleStrategy::new} on a dedicated core.
      *
-     * @param strategies creates a new strategy at each call
-     * @return changed settings
+     * @param strategies returns a new strategy each time it is called
+     * @return a copy with the change
      */
     public ClientConfig withIdleStrategy(final Supplier<IdleStrategy> strategies) {
         return with(copy -> copy.idleStrategies = strategies);
     }
 
-    /** Longest time of a blocking call. @return in nanoseconds */
+    /** {@return the timeout of a blocking call, in nanoseconds} */
     public long callTimeoutNs() {
         return times.callTimeoutNs();
     }
 
-    /** First attempt within a call. @return in nanoseconds */
+    /** {@return the timeout of a call's first attempt, in nanoseconds} */
     public long attemptTimeoutNs() {
         return times.attemptTimeoutNs();
     }

@@ -3,7 +3,7 @@ package io.fencegate.client;
 import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Decides which clientId each client of a {@link ClientConfig} gets. Any thread. */
+/** Chooses the client ID of each client created from a {@link ClientConfig}. Thread-safe. */
 public final class ClientIdPolicy {
     /** Every client gets the configured id, so they are one holder. */
     public static final ClientIdPolicy EXPLICIT = new ClientIdPolicy();

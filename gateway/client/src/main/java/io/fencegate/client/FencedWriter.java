@@ -16,32 +16,33 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes to one resource under one grant, and hears from the storage itself whether this grant is still the newest one.
+ * Writes records to one resource under one grant. The gateway checks the fencing token of every write.
  *
- * <p>Two ways to write. {@link #write(byte[])} sends one record and waits for its receipt. {@link #offer} and
- * {@link #poll} keep many writes under way and do not allocate. Either way the writer keeps what has no answer yet, and
- * resumes by itself when its session is lost: it opens again with the same grant, holds what the gateway tells to what it
- * told before, and sends only what the gateway does not have. Nothing is written twice, nothing is acquired again, and
- * every write that was offered is told exactly once. What ends that is a {@link StopReason}.
+ * <p>{@link #write(byte[])} sends one record and blocks for its receipt. {@link #offer} and {@link #poll} pipeline
+ * writes without allocating. After a lost session the writer reopens the resource with the same grant, checks the
+ * gateway's state against earlier acknowledgements, and resends only the missing writes. It never writes a record twice
+ * and never reacquires a lease. If it cannot continue, it stops with a {@link StopReason}.
  *
- * <p>Everything happens in {@link #poll}, in {@link FencegateClient#poll()}, and in the blocking calls.
+ * <p>An acknowledged write survives a crash of the gateway process. It is guaranteed to survive power loss only if the
+ * gateway runs with {@code journal.durability=disk}, which is not the default.
  *
- * <p>Not thread-safe: one client and its writers belong to one thread.
+ * <p>The writer makes progress only in {@link #poll}, {@link FencegateClient#poll()} and blocking calls. It is not
+ * thread-safe: use it on its client's thread.
  */
 public final class FencedWriter implements AutoCloseable {
-    /** The payloads of writes without an answer leave no room, or a blocking write is under way: poll, offer again. */
+    /** Offer result: the retransmit buffer is full or a blocking write is in progress. Poll, then retry. */
     public static final long BACK_PRESSURED = OfferCode.BACK_PRESSURED;
 
-    /** This writer or its client was closed. */
+    /** Offer result: this writer or its client is closed. */
     public static final long CLOSED = OfferCode.CLOSED;
 
-    /** As many writes are unanswered, or answered and not polled, as may be: poll. */
+    /** Offer result: the limit on pending writes is reached. Call {@link #poll}, then retry. */
     public static final long WINDOW_FULL = OfferCode.WINDOW_FULL;
 
-    /** This writer is not open yet, or has stopped: see {@link #state()}. */
+    /** Offer result: this writer is not open yet or has stopped. See {@link #state()}. */
     public static final long NOT_OPEN = OfferCode.NOT_OPEN;
 
-    /** The payload is longer than the gateway takes: see {@link #payloadLengthMax()}. */
+    /** Offer result: the payload is longer than {@link #payloadLengthMax()}. */
     public static final long TOO_LARGE = OfferCode.TOO_LARGE;
 
     private final WriterLink link;
@@ -61,15 +62,15 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Takes a write, sends it if it can, and does not wait. While the writer resumes, writes are taken as long as there
-     * is room, and sent later. Does not allocate.
+     * Queues a write and sends it if possible, without blocking or allocating. While the writer reconnects, writes are
+     * queued as long as there is space. {@link #poll} reports the outcome.
      *
-     * @param buffer holding the payload, which is free again when this returns
-     * @param offset of its first byte
-     * @param length in bytes, 0 to {@link #payloadLengthMax()}
-     * @return the write's sequence, from 1; or {@link #BACK_PRESSURED}, {@link #CLOSED}, {@link #WINDOW_FULL},
-     *     {@link #NOT_OPEN} or {@link #TOO_LARGE}, and the write was not taken
-     * @throws IndexOutOfBoundsException if the buffer does not hold that payload; the write was not taken
+     * @param buffer the buffer containing the payload; reusable once this method returns
+     * @param offset the offset of the first byte
+     * @param length the length in bytes, 0 to {@link #payloadLengthMax()}
+     * @return the write's sequence, starting at 1; or, if it was not queued, {@link #BACK_PRESSURED}, {@link #CLOSED},
+     *     {@link #WINDOW_FULL}, {@link #NOT_OPEN} or {@link #TOO_LARGE}
+     * @throws IndexOutOfBoundsException if the range is outside the buffer; nothing is queued
      */
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isOutermost = thread.enter();
@@ -81,12 +82,12 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Drives the writer, and tells what became of writes that were offered: each once, in the order of their offers.
-     * Does not allocate.
+     * Runs one duty cycle and reports the outcomes of offered writes, each once and in order. Reporting does not
+     * allocate.
      *
-     * @param listener that is told
-     * @param limit of the writes to tell
-     * @return work done
+     * @param listener receives outcomes and state changes on the calling thread
+     * @param limit the maximum number of outcomes to report
+     * @return the work count; 0 if idle
      */
     public int poll(final WriteListener listener, final int limit) {
         thread.enterAlone();
@@ -126,34 +127,35 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Writes one record and waits until it is durable. A session that is lost meanwhile is begun anew, the resource is
-     * opened again with the same grant, and the write is sent again only if the gateway does not have it.
+     * Writes one record and blocks until the gateway acknowledges it. With the default durability the record then
+     * survives a crash of the gateway process, but may not survive power loss. If the session is lost, the writer
+     * reconnects and resends the record only if the gateway does not have it.
      *
      * @param payload the record's bytes
-     * @return where the record stands
-     * @throws io.fencegate.client.error.StaleTokenException if a newer grant has been opened: nothing was written
-     * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason: nothing was written
-     * @throws io.fencegate.client.error.InDoubtException if the write was sent, had no answer, and the resource cannot
-     *     be opened again
-     * @throws io.fencegate.client.error.WriteUnansweredException if the write was sent and the call's time was over;
-     *     {@link #reopen()} settles it
-     * @throws io.fencegate.client.error.NotReachableException if the call's time was over and nothing is under way
-     * @throws io.fencegate.client.error.AcknowledgedWritesLostException if the gateway lost what it acknowledged
-     * @throws io.fencegate.client.error.ForeignWritesException if somebody else writes with the same ticket
-     * @throws io.fencegate.client.error.GatewayWentBackException if the gateway is not the one that it was
-     * @throws IllegalStateException if this writer is closed, or earlier writes are not answered and polled yet
+     * @return the record's sequence and journal position
+     * @throws io.fencegate.client.error.StaleTokenException if the token is fenced; nothing was written
+     * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason; nothing was written
+     * @throws io.fencegate.client.error.InDoubtException if the write got no response and the resource cannot be
+     *     reopened
+     * @throws io.fencegate.client.error.WriteUnansweredException if the call timed out after the write was sent;
+     *     {@link #reopen()} determines the outcome
+     * @throws io.fencegate.client.error.NotReachableException if the call timed out with no write in flight
+     * @throws io.fencegate.client.error.AcknowledgedWritesLostException if the gateway has lost acknowledged writes
+     * @throws io.fencegate.client.error.ForeignWritesException if another writer used the same ticket
+     * @throws io.fencegate.client.error.GatewayWentBackException if the gateway's journal was replaced or restored
+     * @throws IllegalStateException if this writer is closed or offered writes are still pending
      */
     public Receipt write(final byte[] payload) {
         return write(new UnsafeBuffer(payload), 0, payload.length);
     }
 
     /**
-     * Writes one record as {@link #write(byte[])} does.
+     * Writes one record from a buffer, with the guarantees and exceptions of {@link #write(byte[])}.
      *
-     * @param buffer holding the payload
-     * @param offset of its first byte
-     * @param length in bytes, 0 to {@link #payloadLengthMax()}
-     * @return where the record stands
+     * @param buffer the buffer containing the payload; reusable once this method returns
+     * @param offset the offset of the first byte
+     * @param length the length in bytes, 0 to {@link #payloadLengthMax()}
+     * @return the record's sequence and journal position
      */
     public Receipt write(final DirectBuffer buffer, final int offset, final int length) {
         thread.enterAlone();
@@ -165,12 +167,14 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Writes records in order, many at a time, and waits until all are durable. It throws what {@link #write(byte[])} throws,
-     * for the first record that has no receipt. After a refusal no later record is written; after a timeout or in doubt, the
-     * exception names the sequences that may have been. The call timeout applies to the wait for each receipt.
+     * Writes records in order, pipelined, and blocks until all are acknowledged. Durability is as for
+     * {@link #write(byte[])}, whose exceptions are thrown for the first record without a receipt.
      *
-     * @param payloads one whole buffer for each record, which may be reused for the next; it should not block
-     * @param receipts called in order for each accepted record; it should not block
+     * <p>After a refusal no later record is written. If the outcome is unknown, the exception names the affected
+     * sequences. The call timeout applies to each receipt.
+     *
+     * @param payloads supplies one whole buffer per record and may reuse it; should not block
+     * @param receipts called in order for each accepted record; should not block
      */
     public void writeAll(final Iterator<? extends DirectBuffer> payloads, final Consumer<Receipt> receipts) {
         thread.enterAlone();
@@ -182,20 +186,23 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Opens the resource again with the same grant, and waits for it: needed where the writer has stopped, and its
-     * {@link StopReason} allows it. Writes that were told as timed out are settled by it: the gateway has those up to
-     * {@link Opened#sequenceLast()}, and never will have the others; the next sequence is behind it.
+     * Reopens the resource with the same grant and blocks for the response. Use it after a stop for which
+     * {@link StopReason#mayReopen()} is true.
      *
-     * @return what the gateway told
-     * @throws io.fencegate.client.error.StaleTokenException if a newer grant has been opened, and no write is in doubt
-     * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason, and no write is in
+     * <p>This resolves timed-out writes: those up to {@link Opened#sequenceLast()} were accepted and the others never
+     * will be. The next write takes the following sequence.
+     *
+     * @return the resource's state at the gateway
+     * @throws io.fencegate.client.error.StaleTokenException if the token is fenced and no write is in doubt
+     * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason and no write is in
      *     doubt
-     * @throws io.fencegate.client.error.InDoubtException if the gateway refuses and writes had no answer
-     * @throws io.fencegate.client.error.NotReachableException if the call's time was over; the writer goes on trying
-     * @throws io.fencegate.client.error.AcknowledgedWritesLostException if the gateway lost what it acknowledged
-     * @throws io.fencegate.client.error.ForeignWritesException if somebody else writes with the same ticket
-     * @throws io.fencegate.client.error.GatewayWentBackException if the gateway is not the one that it was
-     * @throws IllegalStateException if this writer is closed, or another one of this client writes with the same ticket now
+     * @throws io.fencegate.client.error.InDoubtException if the gateway refuses and some writes had no response
+     * @throws io.fencegate.client.error.NotReachableException if the call times out; the writer keeps trying when
+     *     polled
+     * @throws io.fencegate.client.error.AcknowledgedWritesLostException if the gateway has lost acknowledged writes
+     * @throws io.fencegate.client.error.ForeignWritesException if another writer used the same ticket
+     * @throws io.fencegate.client.error.GatewayWentBackException if the gateway's journal was replaced or restored
+     * @throws IllegalStateException if this writer is closed, or the client has another writer for this grant
      */
     public Opened reopen() {
         checkNotClosed();
@@ -208,13 +215,13 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Reads the last accepted record of the resource, of whichever holder; linearizable with writes. So a new holder finds
-     * where the one before stopped.
+     * Reads the resource's last accepted record, whichever holder wrote it. The read blocks and is linearizable with
+     * writes.
      *
      * @return the record
-     * @throws io.fencegate.client.error.RefusedException with NO_RECORD or TRIMMED if there is none, or if the gateway
-     *     refuses for another reason
-     * @throws io.fencegate.client.error.NotReachableException if the gateway did not answer in time
+     * @throws io.fencegate.client.error.RefusedException with {@code NO_RECORD} or {@code TRIMMED} if there is no
+     *     record, or with another verdict if the gateway refuses
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond within the call timeout
      * @throws IllegalStateException if this writer is closed
      */
     public LastRecord read() {
@@ -233,58 +240,59 @@ public final class FencedWriter implements AutoCloseable {
         }
     }
 
-    /** Resource that is written to. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return link.grant().resource();
     }
 
-    /** Grant under which is written. @return as it was opened */
+    /** {@return the grant that this writer uses} */
     public Grant grant() {
         return link.grant();
     }
 
-    /** What the gateway told at the last open. @return the state that was found; null before the first */
+    /** {@return the resource's state at the latest open, or null before the first open completes} */
     public Opened opened() {
         return link.writer().life().opened();
     }
 
-    /** What this writer does. @return its state */
+    /** {@return this writer's state} */
     public WriterState state() {
         return link.writer().life().state();
     }
 
-    /** Why this writer has stopped. @return null while it has not */
+    /** {@return why this writer stopped, or null if it has not stopped} */
     public StopReason stopReason() {
         return link.writer().life().stopReason();
     }
 
-    /** What a call of a stopped writer throws. @return a new exception; null while it has not stopped */
+    /** {@return a new exception describing why this writer stopped, or null if it has not stopped} */
     public FencegateException stopCause() {
         return link.stopCause();
     }
 
-    /** Whether there is a session with the gateway. @return false while the writer waits for one */
+    /** {@return whether there is a session with the gateway} */
     public boolean isConnected() {
         return link.isConnected();
     }
 
-    /** Last acknowledged sequence. @return 0 if none */
+    /** {@return the last acknowledged sequence, or 0 if there is none} */
     public long sequenceAcknowledged() {
         return link.writer().sequenceAcknowledged();
     }
 
-    /** Writes that were offered and not told. @return count */
+    /** {@return the number of offered writes whose outcome has not been reported} */
     public int pending() {
         return window.size();
     }
 
-    /** Longest payload. @return in bytes */
+    /** {@return the gateway's maximum payload length, in bytes} */
     public int payloadLengthMax() {
         return link.payloadLengthMax();
     }
 
     /**
-     * Ends this writer. The lease and the fence stand; writes under way may still be accepted, and are not told any more.
+     * Closes this writer without releasing the lease. Writes in flight may still be accepted, but their outcomes are
+     * not reported.
      */
     @Override
     public void close() {

@@ -1,15 +1,13 @@
 package io.fencegate.client;
 
 /**
- * The last accepted record of a resource.
+ * The last accepted record of a resource. The payload array is the caller's own copy.
  *
- * <p>Immutable but for the bytes of the payload, which are the caller's own copy.
- *
- * @param resource that it belongs to
- * @param token under which it was written
- * @param sequence of the write under this token
- * @param generation of the gateway that accepted it
- * @param position of the record in the journal
- * @param payload its bytes, checked against their CRC
+ * @param resource the resource name
+ * @param token the fencing token
+ * @param sequence the write's sequence under its token, starting at 1
+ * @param generation the generation of the gateway that accepted the record
+ * @param position the record's journal position
+ * @param payload the record's bytes, verified against their CRC
  */
 public record LastRecord(String resource, long token, long sequence, long generation, long position, byte[] payload) {}

@@ -3,13 +3,14 @@ package io.fencegate.client;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * A write that was acknowledged: durable at the gateway's level.
+ * The acknowledgement of a write. The record survives a crash of the gateway process; surviving power loss requires
+ * {@code journal.durability=disk}.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param sequence of the write, from 1
- * @param verdict ACCEPTED, or DUPLICATE: accepted before
- * @param generation of the record; 0 where the gateway did not say it again
- * @param position of the record; 0 where the gateway did not say it again
+ * @param sequence the write's sequence under its token, starting at 1
+ * @param verdict {@code ACCEPTED}, or {@code DUPLICATE} if an earlier attempt was accepted
+ * @param generation the record's generation; may be 0 for a duplicate
+ * @param position the record's journal position; may be 0 for a duplicate
  */
 public record Receipt(long sequence, Verdict verdict, long generation, long position) {}

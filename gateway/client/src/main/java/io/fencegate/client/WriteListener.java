@@ -5,83 +5,81 @@ import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * Told what became of the writes that {@link FencedWriter#offer} took: each of them exactly once, in the order of their
- * offers, by exactly one of {@link #onAccepted}, {@link #onRefused}, {@link #onInDoubt} and {@link #onTimedOut}. Also
- * told of the writer's own life, where it cares.
+ * Receives a writer's state changes and the outcomes of {@link FencedWriter#offer}. Each write is reported once, in
+ * order, to one of {@link #onAccepted}, {@link #onRefused}, {@link #onInDoubt} and {@link #onTimedOut}.
  *
- * <p>Called by the thread that calls {@link FencedWriter#poll}, from inside that call. It may offer, but not poll, open
- * or close.
+ * <p>Callbacks run inside {@link FencedWriter#poll}. They may offer writes, but must not poll, open or close.
  */
 public interface WriteListener {
     /**
-     * A write is durable at the gateway's level.
+     * Called when a write is acknowledged. See {@link Receipt} for its durability.
      *
-     * @param sequence of the write
-     * @param verdict ACCEPTED, or DUPLICATE: accepted before, and its first answer was lost
-     * @param generation of the record; 0 in a DUPLICATE that is not the resource's last record
-     * @param position of the record; 0 in a DUPLICATE that is not the resource's last record
+     * @param sequence the write's sequence under its token, starting at 1
+     * @param verdict {@code ACCEPTED}, or {@code DUPLICATE} if the response to an earlier attempt was lost
+     * @param generation the record's generation; 0 for a duplicate that is not the resource's last record
+     * @param position the record's journal position; 0 for a duplicate that is not the resource's last record
      */
     void onAccepted(long sequence, Verdict verdict, long generation, long position);
 
     /**
-     * A write was refused: nothing was written, and its sequence was not consumed. The next offer takes up the sequence
-     * of the first refused write again; those behind it are refused too.
+     * Called when a write is refused and nothing was written. Writes queued after it are refused too, and the next
+     * offer reuses the first refused sequence.
      *
-     * @param sequence of the write
-     * @param verdict the rule that refused
-     * @param fenceToken token that fences the caller; 0 where none does
-     * @param fenceClientId client of the grant that fences the caller; 0 where none does
-     * @param sequenceExpected sequence that the gateway waits for; 0 where it did not say
+     * @param sequence the write's sequence under its token, starting at 1
+     * @param verdict the reason for the refusal
+     * @param fenceToken the token that fences the caller, or 0 if none was reported
+     * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
+     * @param sequenceExpected the sequence that the gateway expects, or 0 if not reported
      */
     void onRefused(long sequence, Verdict verdict, long fenceToken, long fenceClientId, long sequenceExpected);
 
     /**
-     * A write never got its own answer, and the resource could not be opened again as it was left: only the journal
-     * knows whether it was accepted.
+     * Called when a write got no response and the writer could not resume. Only the journal shows whether the write was
+     * accepted.
      *
-     * @param sequence of the write
-     * @param verdict that refused the later open; OPENED where what it told contradicts what was told before; null where
-     *     the gateway went back
-     * @param fenceToken token that fences the caller; 0 where none does
-     * @param fenceClientId client of the grant that fences the caller; 0 where none does
+     * @param sequence the write's sequence under its token, starting at 1
+     * @param verdict why the reopen was refused; {@code OPENED} if the gateway's state contradicts earlier responses;
+     *     null if its journal was replaced or restored
+     * @param fenceToken the token that fences the caller, or 0 if none was reported
+     * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
      */
     void onInDoubt(long sequence, Verdict verdict, long fenceToken, long fenceClientId);
 
     /**
-     * A write could not be settled in {@link WriterConfig#writeTimeoutNs()}, and the writer has stopped.
-     * {@link FencedWriter#reopen()} settles it: it was accepted if its sequence is not above
-     * {@link Opened#sequenceLast()}, and else never will be.
+     * Called when a write has no outcome within {@link WriterConfig#writeTimeoutNs()}; the writer has stopped. Call
+     * {@link FencedWriter#reopen()} afterwards: the write was accepted if its sequence is at most
+     * {@link Opened#sequenceLast()}, and otherwise never will be.
      *
-     * @param sequence of the write
+     * @param sequence the write's sequence under its token, starting at 1
      */
     void onTimedOut(long sequence);
 
     /**
-     * The resource was opened for the first time: offers are taken from now on.
+     * Called when the first open completes and the writer starts accepting offers.
      *
-     * @param opened what the gateway told
+     * @param opened the resource's state at the gateway
      */
     default void onOpened(final Opened opened) {}
 
     /**
-     * The session was lost. The writer resumes by itself; offers are taken as long as there is room.
+     * Called when the session is lost. The writer reconnects, and queues offers while it has space.
      *
-     * @param reason as {@code name=value}
+     * @param reason the cause, as {@code name=value} pairs
      */
     default void onConnectionLost(final String reason) {}
 
     /**
-     * The resource was opened again and holds what it should: writes go on.
+     * Called when the writer has reopened the resource and found it consistent.
      *
-     * @param opened what the gateway told
+     * @param opened the resource's state at the gateway
      */
     default void onResumed(final Opened opened) {}
 
     /**
-     * The writer has stopped, and every write that it was offered was told before. See
-     * {@link FencedWriter#stopCause()} for the facts.
+     * Called when the writer has stopped, after all outcomes were reported. {@link FencedWriter#stopCause()} has the
+     * details.
      *
-     * @param reason why, and whether {@link FencedWriter#reopen()} may be tried
+     * @param reason why it stopped
      */
     default void onStopped(final StopReason reason) {}
 }

@@ -3,29 +3,36 @@ package io.fencegate.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Settings of the writers of a client, checked when made.
+ * The settings of a client's writers.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param retransmitLength bytes that each writer keeps for the payloads of writes without an answer, 64 KiB to 1 GiB;
- *     taken when the writer is made
- * @param writesMax writes that each writer may have offered and not told, 1 to 1,048,576; rounded up to a power of two
- * @param writeTimeoutNs how long a writer tries to settle what it was offered, in nanoseconds, before it tells its
- *     writes as timed out and stops. Time in which the whole process stood still counts as at most a second
+ * @param retransmitLength the bytes that each writer preallocates for unacknowledged payloads, 64 KiB to 1 GiB
+ * @param writesMax the maximum pending writes per writer, 1 to 1,048,576; rounded up to a power of two
+ * @param writeTimeoutNs how long a writer retries before it reports a timeout and stops, in nanoseconds; a pause of the
+ *     whole process counts as at most one second
  */
 public record WriterConfig(int retransmitLength, int writesMax, long writeTimeoutNs) {
-    /** Least retransmit length: the longest payload, in bytes. */
+    /** The smallest retransmit buffer, in bytes. It fits the longest payload. */
     public static final int RETRANSMIT_LENGTH_MIN = 1 << 16;
 
-    /** Most writes offered and not told. */
+    /** The highest allowed value of {@link #writesMax()}. */
     public static final int WRITES_MAX_MAX = 1 << 20;
 
-    /** Every setting at its default: 1 MiB, 1,024 writes, two minutes. */
+    /** The defaults: a 1 MiB buffer, 1,024 pending writes and a two-minute timeout. */
     public static final WriterConfig DEFAULT = new WriterConfig(1 << 20, 1 << 10, TimeUnit.MINUTES.toNanos(2));
 
     private static final int RETRANSMIT_LENGTH_MAX = 1 << 30;
 
-    /** Checks the settings. */
+    /**
+     * Validates the settings.
+     *
+     * @param retransmitLength the bytes that each writer preallocates for unacknowledged payloads, 64 KiB to 1 GiB
+     * @param writesMax the maximum pending writes per writer, 1 to 1,048,576; rounded up to a power of two
+     * @param writeTimeoutNs how long a writer retries before it reports a timeout and stops, in nanoseconds; a pause of
+     *     the whole process counts as at most one second
+     * @throws IllegalArgumentException if a value is out of range
+     */
     public WriterConfig {
         if (retransmitLength < RETRANSMIT_LENGTH_MIN || retransmitLength > RETRANSMIT_LENGTH_MAX) {
             throw new IllegalArgumentException("the retransmit buffer length is out of range: retransmitLength="
@@ -40,12 +47,23 @@ public record WriterConfig(int retransmitLength, int writesMax, long writeTimeou
         }
     }
 
-    /** Sets what each writer keeps. @param bytes for payloads @param writes at a time @return changed settings */
+    /**
+     * Sets each writer's capacity.
+     *
+     * @param bytes the retransmit buffer length
+     * @param writes the maximum number of pending writes
+     * @return a copy with the change
+     */
     public WriterConfig withRoom(final int bytes, final int writes) {
         return new WriterConfig(bytes, writes, writeTimeoutNs);
     }
 
-    /** Sets how long a writer tries to settle. @param timeoutNs in nanoseconds @return changed settings */
+    /**
+     * Sets the write timeout.
+     *
+     * @param timeoutNs the timeout in nanoseconds
+     * @return a copy with the change
+     */
     public WriterConfig withWriteTimeout(final long timeoutNs) {
         return new WriterConfig(retransmitLength, writesMax, timeoutNs);
     }

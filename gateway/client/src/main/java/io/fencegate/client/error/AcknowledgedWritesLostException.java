@@ -3,25 +3,28 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Token;
 
 /**
- * The gateway tells less than it told before: writes that it had acknowledged are gone (its journal was lost, or came
- * back from a backup). The writer stops.
- *
- * <p>Immutable; any thread.
+ * Thrown when the gateway no longer has writes that it acknowledged, for example after a restore, or a power loss with
+ * the default durability. The writer or replay stops.
  */
 public final class AcknowledgedWritesLostException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The resource name. */
     private final String resource;
+
+    /** The last sequence acknowledged under this token. */
     private final long sequenceTold;
+
+    /** The last sequence that the gateway now reports under this token. */
     private final long sequenceFound;
 
     /**
-     * States what is lost.
+     * Creates the exception.
      *
-     * @param resource that was written to
-     * @param token of the writer
-     * @param sequenceTold last sequence under this token that the gateway had acknowledged
-     * @param sequenceFound last sequence under this token that it tells now
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequenceTold the last sequence that the gateway had acknowledged under this token
+     * @param sequenceFound the last sequence that it reports now
      */
     public AcknowledgedWritesLostException(
             final String resource, final long token, final long sequenceTold, final long sequenceFound) {
@@ -37,17 +40,17 @@ public final class AcknowledgedWritesLostException extends FencegateException {
         this.sequenceFound = sequenceFound;
     }
 
-    /** Resource that was written to. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return resource;
     }
 
-    /** Last sequence that the gateway had acknowledged under this token. @return 0 if none */
+    /** {@return the last sequence acknowledged under this token, or 0 if there is none} */
     public long sequenceTold() {
         return sequenceTold;
     }
 
-    /** Last sequence that the gateway tells now under this token. @return 0 if none */
+    /** {@return the last sequence that the gateway now reports under this token, or 0 if there is none} */
     public long sequenceFound() {
         return sequenceFound;
     }

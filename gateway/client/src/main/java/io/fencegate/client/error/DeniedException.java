@@ -3,24 +3,23 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.HexFormat;
 
-/**
- * DENIED: somebody else holds the lease, and the caller did not ask to wait.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when another client holds the lease and the caller did not ask to wait. */
 public final class DeniedException extends LeaseRefusedException {
     private static final long serialVersionUID = 1L;
 
+    /** The holder's client ID. */
     private final long holder;
+
+    /** The time left on the holder's lease. */
     private final long remainingMs;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param resource that was asked for
-     * @param holderToken token of the lease's holder
-     * @param holder clientId of the lease's holder
-     * @param remainingMs what is left of that lease, in milliseconds of log time
+     * @param resource the resource name
+     * @param holderToken the holder's token
+     * @param holder the holder's client ID
+     * @param remainingMs the time left on the lease, in milliseconds of log time
      */
     public DeniedException(final String resource, final long holderToken, final long holder, final long remainingMs) {
         super(
@@ -32,12 +31,12 @@ public final class DeniedException extends LeaseRefusedException {
         this.remainingMs = remainingMs;
     }
 
-    /** Who holds the lease. @return its clientId */
+    /** {@return the holder's client ID} */
     public long holder() {
         return holder;
     }
 
-    /** What is left of the holder's lease. @return in milliseconds of log time */
+    /** {@return the time left on the holder's lease, in milliseconds of log time} */
     public long remainingMs() {
         return remainingMs;
     }

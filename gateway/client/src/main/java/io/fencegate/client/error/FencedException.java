@@ -5,17 +5,19 @@ import io.fencegate.core.grant.Verdict;
 import java.util.HexFormat;
 
 /**
- * STALE_TOKEN or NOT_OWNER: another grant fences this one. Where an open was refused so, it carries the gateway's proof
- * that this other grant was opened: with it a client whose lease is still its own at a sequencer that has lost its memory
- * heals it ({@link io.fencegate.client.lease.Healer}).
- *
- * <p>Immutable; any thread.
+ * Thrown when the gateway fences the caller, with {@code STALE_TOKEN} or {@code NOT_OWNER}. A refused open carries a
+ * proof that {@link io.fencegate.client.lease.Healer} can use if the lease is still held.
  */
 public abstract class FencedException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
+    /** The token that fences the caller. */
     private final long fenceToken;
+
+    /** The client ID of the fencing grant. */
     private final long fenceClientId;
+
+    /** The gateway's proof of the fence. */
     private final long proof;
 
     FencedException(
@@ -39,22 +41,22 @@ public abstract class FencedException extends RefusedException {
         this.proof = proof;
     }
 
-    /** The token that is fenced. @return the caller's token */
+    /** {@return the caller's token} */
     public long ourToken() {
         return token();
     }
 
-    /** The token that fences the caller. @return not below {@link #ourToken()}; 0 if the gateway did not tell it */
+    /** {@return the token that fences the caller, or 0 if the gateway did not report it} */
     public long fenceToken() {
         return fenceToken;
     }
 
-    /** The client whose grant fences the caller. @return its 64 bits; 0 where a floor does that an operator told */
+    /** {@return the client ID of the fencing grant; 0 for the gateway's token floor, or if not reported} */
     public long fenceClientId() {
         return fenceClientId;
     }
 
-    /** The gateway's proof that it opened that grant; it opens nothing. @return 0 without a key, and for a write */
+    /** {@return the gateway's proof of the fence; 0 without a seal key, and for a refused write} */
     public long proof() {
         return proof;
     }

@@ -1,13 +1,13 @@
 package io.fencegate.client.error;
 
 /**
- * What every exception of the client library extends. The message states facts as {@code name=value}.
- *
- * <p>Immutable; any thread.
+ * The unchecked base class of the client's failures. Messages are for people and may change; programs should use the
+ * exception's type and accessors.
  */
 public abstract class FencegateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The values in the message. */
     private final String details;
 
     FencegateException(final String message, final Throwable cause) {

@@ -3,25 +3,28 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Token;
 
 /**
- * Under this writer's token the gateway has records that this writer did not write: somebody else uses the same ticket.
- * The writer stops.
- *
- * <p>Immutable; any thread.
+ * Thrown when the gateway has records under this writer's token that it did not send, because another writer used the
+ * same ticket. The writer stops.
  */
 public final class ForeignWritesException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The resource name. */
     private final String resource;
+
+    /** The last sequence that this writer sent. */
     private final long sequenceSent;
+
+    /** The gateway's last sequence under this token. */
     private final long sequenceFound;
 
     /**
-     * States what was found.
+     * Creates the exception.
      *
-     * @param resource that was written to
-     * @param token of the writer
-     * @param sequenceSent last sequence that this writer has sent
-     * @param sequenceFound last sequence under this token at the gateway
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequenceSent the last sequence that this writer sent
+     * @param sequenceFound the gateway's last sequence under this token
      */
     public ForeignWritesException(
             final String resource, final long token, final long sequenceSent, final long sequenceFound) {
@@ -37,17 +40,17 @@ public final class ForeignWritesException extends FencegateException {
         this.sequenceFound = sequenceFound;
     }
 
-    /** Resource that was written to. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return resource;
     }
 
-    /** Last sequence that this writer has sent. @return 0 if none */
+    /** {@return the last sequence that this writer sent, or 0 if there is none} */
     public long sequenceSent() {
         return sequenceSent;
     }
 
-    /** Last sequence under this token at the gateway. @return equal to the sent one if only the bytes differ */
+    /** {@return the gateway's last sequence under this token; equal to the sent one if only the payloads differ} */
     public long sequenceFound() {
         return sequenceFound;
     }

@@ -3,27 +3,32 @@ package io.fencegate.client.error;
 import java.util.HexFormat;
 
 /**
- * The gateway is not the one that this client knew: it has another journal, or an earlier generation of the same one
- * (its directory was lost, or came back from a backup). What it had acknowledged may be gone. Writers of that time have
- * stopped; a new grant may be opened once an operator has looked.
- *
- * <p>Immutable; any thread.
+ * Thrown when the gateway has a different journal than before, or an earlier generation of it, because its directory
+ * was lost or restored. Acknowledged writes may be missing, and existing writers stop. Check the journal before opening
+ * a new grant.
  */
 public final class GatewayWentBackException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The previous journal ID. */
     private final long journalIdKnown;
+
+    /** The previous generation. */
     private final long generationKnown;
+
+    /** The current journal ID. */
     private final long journalIdFound;
+
+    /** The current generation. */
     private final long generationFound;
 
     /**
-     * States what was known and what was found.
+     * Creates the exception.
      *
-     * @param journalIdKnown journal that the gateway had before
-     * @param generationKnown its latest generation
-     * @param journalIdFound journal that the gateway has now
-     * @param generationFound its generation
+     * @param journalIdKnown the previous journal ID
+     * @param generationKnown the previous generation
+     * @param journalIdFound the current journal ID
+     * @param generationFound the current generation
      */
     public GatewayWentBackException(
             final long journalIdKnown,
@@ -44,22 +49,22 @@ public final class GatewayWentBackException extends FencegateException {
         this.generationFound = generationFound;
     }
 
-    /** Journal that the gateway had before. @return its random identity */
+    /** {@return the previous journal ID} */
     public long journalIdKnown() {
         return journalIdKnown;
     }
 
-    /** Latest generation that the gateway had told. @return from 1 */
+    /** {@return the previous generation} */
     public long generationKnown() {
         return generationKnown;
     }
 
-    /** Journal that the gateway has now. @return its random identity */
+    /** {@return the current journal ID} */
     public long journalIdFound() {
         return journalIdFound;
     }
 
-    /** Generation that the gateway tells now. @return from 1 */
+    /** {@return the current generation} */
     public long generationFound() {
         return generationFound;
     }

@@ -5,32 +5,43 @@ import io.fencegate.core.grant.Verdict;
 import java.util.HexFormat;
 
 /**
- * Writes that never got their own answer, and a later attempt was refused: whether they were accepted before the fence
- * rose, this client can no longer find out from the gateway. The journal tells.
- *
- * <p>Immutable; any thread.
+ * Thrown when writes got no response and a later attempt was refused. They may have been accepted before the fence
+ * rose. Replay the resource or audit the journal to find out.
  */
 public final class InDoubtException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The resource name. */
     private final String resource;
+
+    /** The token of the writes. */
     private final long token;
+
+    /** The first sequence in doubt. */
     private final long sequenceFirst;
+
+    /** The last sequence in doubt. */
     private final long sequenceLast;
+
+    /** Why the later attempt was refused. */
     private final Verdict verdict;
+
+    /** The token that fences the caller. */
     private final long fenceToken;
+
+    /** The client ID of the fencing grant. */
     private final long fenceClientId;
 
     /**
-     * States what is in doubt.
+     * Creates the exception.
      *
-     * @param resource that was written to
-     * @param token of the writes
-     * @param sequenceFirst first sequence in doubt
-     * @param sequenceLast last sequence in doubt
-     * @param verdict that refused the later attempt
-     * @param fenceToken token that fences the caller; 0 where none does
-     * @param fenceClientId client of the grant that fences the caller; 0 where none does
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequenceFirst the first sequence in doubt
+     * @param sequenceLast the last sequence in doubt
+     * @param verdict the reason for the refusal
+     * @param fenceToken the token that fences the caller, or 0 if none was reported
+     * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
      */
     public InDoubtException(
             final String resource,
@@ -60,37 +71,37 @@ public final class InDoubtException extends FencegateException {
         this.fenceClientId = fenceClientId;
     }
 
-    /** Resource that was written to. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return resource;
     }
 
-    /** Token of the writes. @return the caller's token */
+    /** {@return the token of the writes} */
     public long token() {
         return token;
     }
 
-    /** First sequence in doubt. @return from 1 */
+    /** {@return the first sequence in doubt} */
     public long sequenceFirst() {
         return sequenceFirst;
     }
 
-    /** Last sequence in doubt. @return not below {@link #sequenceFirst()} */
+    /** {@return the last sequence in doubt, inclusive} */
     public long sequenceLast() {
         return sequenceLast;
     }
 
-    /** The rule that refused the later attempt. @return the verdict */
+    /** {@return why the later attempt was refused} */
     public Verdict verdict() {
         return verdict;
     }
 
-    /** Token that fences the caller. @return 0 where none does */
+    /** {@return the token that fences the caller, or 0 if there is none} */
     public long fenceToken() {
         return fenceToken;
     }
 
-    /** Client of the grant that fences the caller. @return 0 where none does */
+    /** {@return the client ID of the fencing grant, or 0 if there is none} */
     public long fenceClientId() {
         return fenceClientId;
     }

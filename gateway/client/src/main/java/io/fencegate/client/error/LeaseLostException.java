@@ -7,22 +7,25 @@ import io.fencegate.core.grant.Token;
 import java.util.HexFormat;
 
 /**
- * LEASE_LOST: the lease has ended (it expired, was released or revoked, or belongs to somebody else now). The client
- * never acquires it again by itself: that would fence its legitimate owner.
- *
- * <p>Immutable; any thread.
+ * Thrown when a lease has expired or was released or revoked. The client never reacquires it automatically, because
+ * that could fence the legitimate holder.
  */
 public final class LeaseLostException extends LeaseRefusedException {
     private static final long serialVersionUID = 1L;
 
+    /** The lost lease's token. */
     private final long ourToken;
+
+    /** How the lease ended. */
     private final LeaseEnd end;
+
+    /** The current holder's client ID. */
     private final long currentHolder;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param loss what is known of it
+     * @param loss how the lease ended
      */
     public LeaseLostException(final LeaseLoss loss) {
         super(
@@ -38,17 +41,17 @@ public final class LeaseLostException extends LeaseRefusedException {
         this.currentHolder = loss.currentHolder();
     }
 
-    /** Token of the lost lease. @return the caller's token */
+    /** {@return the lost lease's token} */
     public long ourToken() {
         return ourToken;
     }
 
-    /** How the lease ended. @return UNKNOWN where the sequencer no longer knows */
+    /** {@return how the lease ended; {@code UNKNOWN} if the sequencer has no record of it} */
     public LeaseEnd end() {
         return end;
     }
 
-    /** The resource's holder now. @return its clientId; 0 if none or unknown */
+    /** {@return the current holder's client ID, or 0 if none or unknown} */
     public long currentHolder() {
         return currentHolder;
     }

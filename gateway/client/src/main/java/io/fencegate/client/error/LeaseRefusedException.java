@@ -3,24 +3,25 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 
-/**
- * The sequencer refused a command: nothing was done.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when a sequencer command is refused. The command had no effect. */
 public class LeaseRefusedException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The reason for the refusal. */
     private final LeaseVerdict verdict;
+
+    /** The resource name. */
     private final String resource;
+
+    /** The current holder's token. */
     private final long currentToken;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param verdict the rule that refused
-     * @param resource that the command was for
-     * @param currentToken token of the resource's holder; 0 if none or unknown
+     * @param verdict the reason for the refusal
+     * @param resource the resource name
+     * @param currentToken the current holder's token, or 0 if none or unknown
      */
     public LeaseRefusedException(final LeaseVerdict verdict, final String resource, final long currentToken) {
         this(verdict, resource, currentToken, "");
@@ -38,17 +39,17 @@ public class LeaseRefusedException extends FencegateException {
         this.currentToken = currentToken;
     }
 
-    /** The rule that refused. @return the verdict */
+    /** {@return the reason for the refusal} */
     public LeaseVerdict verdict() {
         return verdict;
     }
 
-    /** Resource that the command was for. @return its name */
+    /** {@return the resource name; empty if the command had none} */
     public String resource() {
         return resource;
     }
 
-    /** Token of the resource's holder. @return 0 if none or unknown */
+    /** {@return the current holder's token, or 0 if none or unknown} */
     public long currentToken() {
         return currentToken;
     }

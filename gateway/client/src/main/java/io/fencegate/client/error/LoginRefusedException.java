@@ -2,23 +2,22 @@ package io.fencegate.client.error;
 
 import io.fencegate.core.login.LoginRefusal;
 
-/**
- * The sequencer did not let this client in: nothing was asked of it.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when the login at the sequencer fails. */
 public class LoginRefusedException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The reason for the refusal. */
     private final LoginRefusal refusal;
+
+    /** The principal's name. */
     private final String name;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param refusal why
-     * @param name as whom the client logged in; empty: as nobody
-     * @param facts more of them
+     * @param refusal the reason
+     * @param name the principal's name; empty if anonymous
+     * @param facts details as {@code name=value} pairs
      */
     public LoginRefusedException(final LoginRefusal refusal, final String name, final String facts) {
         super(
@@ -29,12 +28,12 @@ public class LoginRefusedException extends FencegateException {
         this.name = name;
     }
 
-    /** Why. @return the refusal */
+    /** {@return the reason for the refusal} */
     public LoginRefusal refusal() {
         return refusal;
     }
 
-    /** As whom the client logged in. @return its name; empty: as nobody */
+    /** {@return the principal's name; empty if anonymous} */
     public String name() {
         return name;
     }

@@ -2,22 +2,18 @@ package io.fencegate.client.error;
 
 import io.fencegate.core.grant.Verdict;
 
-/**
- * NOT_OWNER: the resource is open under the caller's token, but by another client, or in another session of this one.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when another client or session has opened the resource with the caller's token. */
 public final class NotOwnerException extends FencedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param resource that is fenced
+     * @param resource the resource name
      * @param ourToken the caller's token
-     * @param fenceToken the token that fences it, which is the same; 0 if the gateway did not tell it
-     * @param fenceClientId the client whose grant that is
-     * @param proof the gateway's; 0 without a key, and for a write
+     * @param fenceToken the token that fences the caller, or 0 if none was reported
+     * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
+     * @param proof the gateway's proof; 0 without a seal key, and for a refused write
      */
     public NotOwnerException(
             final String resource,

@@ -1,19 +1,18 @@
 package io.fencegate.client.error;
 
 /**
- * No answer came within the call's time: the sequencer, the gateway or the media driver is not there, is recovering, or
- * has no majority. The call may be made again.
- *
- * <p>Immutable; any thread.
+ * Thrown when a call times out or is interrupted. The sequencer, gateway or media driver may be down or recovering, or
+ * the sequencer may have no quorum. The request may still have taken effect. The call can be retried, except after a
+ * {@link WriteUnansweredException}.
  */
 public class NotReachableException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * States what was not reached.
+     * Creates the exception.
      *
-     * @param facts as {@code name=value}
-     * @param cause what the transport said last, or null
+     * @param facts the message
+     * @param cause the last transport error, or null
      */
     public NotReachableException(final String facts, final Throwable cause) {
         super(withCause(facts, cause), cause);

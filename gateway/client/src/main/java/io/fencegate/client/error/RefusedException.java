@@ -3,25 +3,26 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 
-/**
- * The gateway refused a request: nothing was done.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when a gateway request is refused. The request had no effect. */
 public class RefusedException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
+    /** The reason for the refusal. */
     private final Verdict verdict;
+
+    /** The resource name. */
     private final String resource;
+
+    /** The request's token. */
     private final long token;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param verdict the rule that refused
-     * @param resource that the request was for; empty for a hello
-     * @param token of the request; 0 where it had none
-     * @param facts more of them, or an empty string
+     * @param verdict the reason for the refusal
+     * @param resource the resource name; empty if the session was refused
+     * @param token the request's token, or 0 if it had none
+     * @param facts details as {@code name=value} pairs
      */
     public RefusedException(final Verdict verdict, final String resource, final long token, final String facts) {
         this(Explanation.of(verdict), verdict, resource, token, facts);
@@ -43,17 +44,17 @@ public class RefusedException extends FencegateException {
         this.token = token;
     }
 
-    /** The rule that refused. @return the verdict */
+    /** {@return the reason for the refusal} */
     public Verdict verdict() {
         return verdict;
     }
 
-    /** Resource that the request was for. @return its name; empty for a hello */
+    /** {@return the resource name; empty if the session was refused} */
     public String resource() {
         return resource;
     }
 
-    /** Token of the request. @return 0 where it had none */
+    /** {@return the request's token, or 0 if it had none} */
     public long token() {
         return token;
     }

@@ -3,22 +3,21 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * STALE_TOKEN: a newer grant has been opened for this resource, so its holder owns it and this client's writes are
- * refused for good. This is what a client meets that was paused past the end of its lease.
- *
- * <p>Immutable; any thread.
+ * Thrown when the token is below the resource's fence; the grant can never write again. Usually the lease ended and a
+ * newer holder opened the resource. If {@link #fenceClientId()} is 0, the fence is instead the token floor set when the
+ * gateway was restored or replaced.
  */
 public final class StaleTokenException extends FencedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param resource that is fenced
-     * @param ourToken the token that is stale
-     * @param fenceToken the newer token, which fences it
-     * @param fenceClientId the client whose grant that is
-     * @param proof the gateway's; 0 without a key, and for a write
+     * @param resource the resource name
+     * @param ourToken the caller's token
+     * @param fenceToken the token that fences the caller, or 0 if none was reported
+     * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
+     * @param proof the gateway's proof; 0 without a seal key, and for a refused write
      */
     public StaleTokenException(
             final String resource,

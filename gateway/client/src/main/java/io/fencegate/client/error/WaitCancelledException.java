@@ -2,18 +2,14 @@ package io.fencegate.client.error;
 
 import io.fencegate.core.grant.LeaseVerdict;
 
-/**
- * WAIT_CANCELLED: the caller gave up waiting for the lease, and does not have it.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when an acquire was cancelled before the lease was granted. */
 public final class WaitCancelledException extends LeaseRefusedException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * States a refusal.
+     * Creates the exception.
      *
-     * @param resource that was asked for
+     * @param resource the resource name
      */
     public WaitCancelledException(final String resource) {
         super(LeaseVerdict.WAIT_CANCELLED, resource, 0);

@@ -3,25 +3,25 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Token;
 
 /**
- * A blocking write was sent, and no answer came within the call's time. It may have been accepted. Reopen the writer:
- * if the gateway's last sequence is not below {@link #sequence()}, the write was accepted; else it was not and never
- * will be.
- *
- * <p>Immutable; any thread.
+ * Thrown when a write was sent but got no response in time, so it may have been accepted. Reopen the writer: the write
+ * was accepted if the gateway's last sequence is at least {@link #sequence()}, and otherwise never will be.
  */
 public final class WriteUnansweredException extends NotReachableException {
     private static final long serialVersionUID = 1L;
 
+    /** The first sequence without a response. */
     private final long sequence;
+
+    /** The last sequence without a response. */
     private final long sequenceLast;
 
     /**
-     * States what was not answered.
+     * Creates the exception for one write.
      *
-     * @param resource that was written to
-     * @param token of the write
-     * @param sequence of the write
-     * @param cause what the transport said last, or null
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequence the write's sequence under its token, starting at 1
+     * @param cause the last transport error, or null
      */
     public WriteUnansweredException(
             final String resource, final long token, final long sequence, final Throwable cause) {
@@ -29,13 +29,13 @@ public final class WriteUnansweredException extends NotReachableException {
     }
 
     /**
-     * States that several writes had no response.
+     * Creates the exception for several writes.
      *
-     * @param resource that was written to
-     * @param token of the writes
-     * @param sequence of the first one
-     * @param sequenceLast of the last one
-     * @param cause the transport's last error, or null
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequence the first sequence without a response
+     * @param sequenceLast the last sequence without a response
+     * @param cause the last transport error, or null
      */
     public WriteUnansweredException(
             final String resource,
@@ -54,12 +54,12 @@ public final class WriteUnansweredException extends NotReachableException {
         this.sequenceLast = sequenceLast;
     }
 
-    /** Sequence of the write. @return from 1 */
+    /** {@return the first sequence without a response} */
     public long sequence() {
         return sequence;
     }
 
-    /** Sequence of the last write without a response. @return at least {@link #sequence()} */
+    /** {@return the last sequence without a response, inclusive} */
     public long sequenceLast() {
         return sequenceLast;
     }

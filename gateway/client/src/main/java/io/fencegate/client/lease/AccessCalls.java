@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Calls of operators: who may do what. A rule gives rights to one principal, or to everybody, for the resources whose
- * names begin so; a right that no rule gives is not there.
+ * Blocking operator calls for the sequencer's access rules. A rule gives rights on a resource name prefix to one
+ * principal or to everybody. Once rules exist, anything they do not allow is denied.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class AccessCalls {
     private static final int TRIES_MAX = 10;
@@ -26,13 +26,13 @@ public final class AccessCalls {
     }
 
     /**
-     * The rules.
+     * Reads the access rules.
      *
-     * @return as they stand
-     * @throws LeaseRefusedException with NOT_ALLOWED if this client is no operator's; with ACCESS_CHANGED if somebody
-     *     kept changing them meanwhile
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @return the rules and their revision
+     * @throws LeaseRefusedException with {@code NOT_ALLOWED} if the caller is not an operator, or
+     *     {@code ACCESS_CHANGED} if the rules kept changing during the read
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public AccessRules rules() {
         for (int i = 0; i < TRIES_MAX; i++) {
@@ -65,29 +65,31 @@ public final class AccessCalls {
     }
 
     /**
-     * Gives rights: those of the rule come to those that it had.
+     * Adds rights for a principal and prefix.
      *
-     * @param rule whose rights, for what, and which
-     * @param revision of the rules as they are known; if they changed since, nothing is done
+     * @param rule the principal, prefix and rights
+     * @param revision the expected revision from {@link #rules()}; nothing changes if it is out of date
      * @return the new revision
-     * @throws LeaseRefusedException with NOT_ALLOWED, ACCESS_CHANGED, BAD_RULE, TOO_MANY_RULES or LAST_OPERATOR
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @throws LeaseRefusedException with {@code NOT_ALLOWED}, {@code ACCESS_CHANGED}, {@code BAD_RULE},
+     *     {@code TOO_MANY_RULES} or {@code LAST_OPERATOR}
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public long allow(final AccessRule rule, final long revision) {
         return change(rule, revision, true);
     }
 
     /**
-     * Takes rights: those of the rule go from those that it had. Leases that are held run on until they end; waits end when
-     * it would be their turn; watches must be asked for anew, and end then.
+     * Removes rights for a principal and prefix. Held leases run until they end. An affected waiter is refused when it
+     * reaches the head of the queue, and a watch when it resubscribes.
      *
-     * @param rule whose rights, for what, and which
-     * @param revision of the rules as they are known; if they changed since, nothing is done
+     * @param rule the principal, prefix and rights
+     * @param revision the expected revision from {@link #rules()}; nothing changes if it is out of date
      * @return the new revision
-     * @throws LeaseRefusedException with NOT_ALLOWED, ACCESS_CHANGED, BAD_RULE or LAST_OPERATOR
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @throws LeaseRefusedException with {@code NOT_ALLOWED}, {@code ACCESS_CHANGED}, {@code BAD_RULE} or
+     *     {@code LAST_OPERATOR}
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public long forbid(final AccessRule rule, final long revision) {
         return change(rule, revision, false);

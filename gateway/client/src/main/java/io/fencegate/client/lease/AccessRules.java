@@ -4,15 +4,20 @@ import io.fencegate.core.access.AccessRule;
 import java.util.List;
 
 /**
- * Who may do what at the sequencer, at one moment.
+ * A snapshot of the sequencer's access rules.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param revision how often the rules changed; 0: there are none yet, and everybody may do everything
- * @param rules in the order of principals and prefixes
+ * @param revision the number of changes so far; 0 means that there are no rules and everything is allowed
+ * @param rules the rules, sorted by principal and prefix
  */
 public record AccessRules(long revision, List<AccessRule> rules) {
-    /** Keeps the rules. */
+    /**
+     * Copies the rules.
+     *
+     * @param revision the number of changes so far; 0 means that there are no rules and everything is allowed
+     * @param rules the rules, sorted by principal and prefix
+     */
     public AccessRules {
         rules = List.copyOf(rules);
     }

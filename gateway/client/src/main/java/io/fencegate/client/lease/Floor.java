@@ -1,11 +1,11 @@
 package io.fencegate.client.lease;
 
 /**
- * Where the floor of the sequencer's tokens is.
+ * The result of raising the sequencer's token floor.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param isRaised whether it had to be raised; else the next token was above the one told already
- * @param termOffset what is added to the leadership term of each token, a multiple of 2^16
+ * @param isRaised false if the next token was already above the requested one
+ * @param termOffset the offset added to each token's leadership term, a multiple of 65,536
  */
 public record Floor(boolean isRaised, long termOffset) {}

@@ -11,15 +11,14 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 
 /**
- * Heals leases that gateways refuse because the sequencer was built anew and has forgotten which tokens it has issued. A
- * gateway's refusal carries the proof that a higher grant was opened; with it the floor of the sequencer's tokens rises
- * above that grant, and the lease is released and acquired again.
+ * Replaces a held lease whose token is too low for a gateway. This happens when a restored gateway was given a token
+ * floor, or when the sequencer was rebuilt without its log. Healing uses the proof in the gateway's refusal to raise
+ * the sequencer's token floor, then releases and reacquires the lease.
  *
- * <p>Only a lease that the sequencer still calls this client's is healed. Any other one is lost: it is told so, and is not
- * acquired, since its holder may be another client by now. A keeper of the old lease hears that it was released: it
- * should be closed before, and the healed lease be kept by a new one.
+ * <p>A lease is healed only if the sequencer confirms that it is still held; otherwise it is reported as lost. Close
+ * the old lease's {@link LeaseKeeper} first, and start a new one for the healed lease.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class Healer {
     private final LeaseEngine engine;
@@ -31,17 +30,17 @@ public final class Healer {
     }
 
     /**
-     * Heals a lease, and waits for it: four commands to the sequencer, each with the time of a call. Once the old lease is
-     * being released, an interrupt does not end the call; the flag is preserved.
+     * Heals a lease, blocking for four commands that each have the call timeout. Once the release has started, an
+     * interrupt does not end the call; the interrupt flag is preserved.
      *
-     * @param grant of the lease; its holder may be another process than this one
-     * @param refusal with which a gateway refused to open that grant's resource
-     * @return the lease as it goes on, under a token that is above the fence
-     * @throws io.fencegate.client.error.LeaseLostException if the lease is not this client's any more
-     * @throws LeaseRefusedException if the sequencer refuses: with BAD_SEAL it does not believe the proof (it has none of
-     *     the gateway's keys, or there is no key), and the old lease stands
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
-     * @throws IllegalArgumentException if the refusal is none of this grant's open
+     * @param grant the lease's grant
+     * @param refusal the exception thrown when the grant was opened
+     * @return the new lease, with a token above the fence
+     * @throws io.fencegate.client.error.LeaseLostException if the lease is no longer held
+     * @throws LeaseRefusedException if the sequencer refuses; {@code BAD_SEAL} means that it has no key to verify the
+     *     proof, and the old lease remains
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
+     * @throws IllegalArgumentException if the refusal is for another grant or has no fence token
      */
     public Lease heal(final Grant grant, final FencedException refusal) {
         engine.thread().enterAlone();
@@ -55,13 +54,13 @@ public final class Healer {
     }
 
     /**
-     * Heals a lease without waiting. What becomes of it is found out by whatever polls this client.
+     * Starts healing a lease without blocking. Poll the client until the heal is done.
      *
-     * @param grant of the lease; its holder may be another process than this one
-     * @param refusal with which a gateway refused to open that grant's resource
-     * @return the heal under way
-     * @throws IllegalArgumentException if the refusal is none of this grant's open
-     * @throws IllegalStateException if as many are under way as may
+     * @param grant the lease's grant
+     * @param refusal the exception thrown when the grant was opened
+     * @return the pending heal
+     * @throws IllegalArgumentException if the refusal is for another grant or has no fence token
+     * @throws IllegalStateException if too many heals are in progress
      */
     public PendingHeal offerHeal(final Grant grant, final FencedException refusal) {
         final boolean isOutermost = engine.thread().enter();
@@ -88,13 +87,14 @@ public final class Healer {
     }
 
     /**
-     * Raises the floor of the sequencer's tokens, if it must, so that every token from now on is above one that gateways
-     * have seen: an operator's call, where there is no key and so no proof.
+     * Ensures that all future tokens are above a given one. Operators use this blocking call when there is no seal key
+     * and therefore no proof.
      *
-     * @param token a valid token
-     * @return where the floor is since then
-     * @throws LeaseRefusedException with TOKENS_EXHAUSTED if no term is left above it, MALFORMED if it is no token
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @param token the token to exceed
+     * @return the resulting token floor
+     * @throws LeaseRefusedException with {@code TOKENS_EXHAUSTED} if no higher term is left, or {@code MALFORMED} if
+     *     the token is invalid
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public Floor raiseFloor(final long token) {
         if (!Token.isValid(token)) {

@@ -6,9 +6,9 @@ import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 
 /**
- * Calls about the keys of the seals, which are live at the sequencer by their fingerprints.
+ * Blocking calls that list and rotate the sequencer's seal keys, identified by fingerprint.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class KeyCalls {
     private final LeaseEngine engine;
@@ -20,23 +20,23 @@ public final class KeyCalls {
     }
 
     /**
-     * Asks which keys are live.
+     * Lists the live keys.
      *
-     * @return their fingerprints, the newest first
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @return the fingerprints, newest first
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public LiveKeys live() {
         return answer(LeaseCommand.describeKeys(clientId, engine.requestIds().next()), "keys");
     }
 
     /**
-     * Makes a key live, or no longer: an operator's call.
+     * Adds or retires a key. This is an operator call.
      *
-     * @param change what to do, with a MAC by the newest live key
-     * @return the live keys then
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time: it may be done
+     * @param change the change, signed with the newest live key
+     * @return the live keys after the change
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public LiveKeys change(final KeyChange change) {
         return answer(

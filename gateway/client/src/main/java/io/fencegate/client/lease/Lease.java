@@ -4,28 +4,29 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 
 /**
- * A lease as the sequencer granted or renewed it. It is no promise: it may have ended since, and the gateway's answer
- * to a write is the only judge.
+ * A lease as the sequencer granted or renewed it. It may have ended since; only the gateway decides whether a write is
+ * accepted.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param grant what was handed out
- * @param remainingMs what was left of the lease when the sequencer answered, in milliseconds of log time
- * @param firstSentNs when the command that the sequencer answered was sent for the first time, in nanoseconds of
- *     {@link System#nanoTime()}: the lease's time began then at the earliest. It means nothing in another process
+ * @param grant the lease's grant
+ * @param remainingMs the time left when the sequencer responded, in milliseconds of log time (the sequencer's
+ *     replicated clock, which stops while there is no leader)
+ * @param firstSentNs the {@link System#nanoTime()} at which the command was first sent, a lower bound for the lease's
+ *     start; valid only in this process
  */
 public record Lease(Grant grant, long remainingMs, long firstSentNs) {
-    /** Resource of the lease. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return grant.resource();
     }
 
-    /** Token of the grant. @return the token */
+    /** {@return the fencing token} */
     public long token() {
         return grant.token();
     }
 
-    /** The grant as one line of text, with which another process can go on. @return the ticket */
+    /** {@return the grant as one line of text, for another process of the same holder} */
     public String ticket() {
         return Ticket.format(grant);
     }

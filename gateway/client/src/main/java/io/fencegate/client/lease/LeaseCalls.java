@@ -23,10 +23,9 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * Calls to the sequencer: those that begin something, and those that block, which go the same way and wait for its end.
- * While a call blocks, everything else that is under way goes on.
+ * Internal: implements the sequencer calls of {@link io.fencegate.client.FencegateClient}.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LeaseCalls implements AutoCloseable {
     private final LeaseEngine engine;
@@ -34,15 +33,15 @@ public final class LeaseCalls implements AutoCloseable {
     private final long clientId;
 
     /**
-     * Where the sequencer is, and who calls.
+     * Internal: the sequencer's address and the caller's identity.
      *
-     * @param clientId this client as a holder of leases
-     * @param ingressEndpoints of the sequencer's nodes
-     * @param egressChannel on which the sequencer answers
-     * @param login as whom the client logs in
-     * @param thread notices a second thread inside of the client
+     * @param clientId the holder's client ID
+     * @param ingressEndpoints the sequencer nodes
+     * @param egressChannel the response channel
+     * @param login the credentials
+     * @param thread detects concurrent use
      * @param chance random bits
-     * @param renewed is told of each grant that is answered anew, maybe with another seal
+     * @param renewed receives each renewed grant, whose seal may have changed
      */
     public record Place(
             long clientId,
@@ -54,24 +53,24 @@ public final class LeaseCalls implements AutoCloseable {
             Consumer<Grant> renewed) {}
 
     /**
-     * Calls that connect at first need.
+     * Creates an instance that connects on first use.
      *
-     * @param place where the sequencer is
-     * @param times of the calls
-     * @param link to the media driver
-     * @param timer of the calls that block
+     * @param place the sequencer's address and the caller's identity
+     * @param times the timeouts
+     * @param link the media driver connection
+     * @param timer the timer of blocking calls
      */
     public LeaseCalls(final Place place, final CallTimes times, final AeronLink link, final CallTimer timer) {
         this(place, times, link, timer, false);
     }
 
     /**
-     * Calls that connect at first need.
+     * Creates an instance that connects on first use.
      *
-     * @param place where the sequencer is
-     * @param times of the calls
-     * @param link to the media driver
-     * @param timer of the calls that block
+     * @param place the sequencer's address and the caller's identity
+     * @param times the timeouts
+     * @param link the media driver connection
+     * @param timer the timer of blocking calls
      * @param isSoleHolder whether no other client acquires with this clientId
      */
     public LeaseCalls(
@@ -85,7 +84,14 @@ public final class LeaseCalls implements AutoCloseable {
         this.engine = new LeaseEngine(place, times, link, timer, isSoleHolder);
     }
 
-    /** Acquires a lease. @param resource its name @param ttlMs of the lease @param waitMs in the queue @return the lease */
+    /**
+     * Acquires a lease.
+     *
+     * @param resource the resource name
+     * @param ttlMs the lease's TTL in milliseconds
+     * @param waitMs the longest wait in milliseconds
+     * @return the lease
+     */
     public Lease acquire(final String resource, final long ttlMs, final long waitMs) {
         engine.thread().enterAlone();
         try {
@@ -101,7 +107,14 @@ public final class LeaseCalls implements AutoCloseable {
         }
     }
 
-    /** Begins an acquire. @param resource its name @param ttlMs of the lease @param waitMs in the queue @return under way */
+    /**
+     * Starts an acquire.
+     *
+     * @param resource the resource name
+     * @param ttlMs the lease's TTL in milliseconds
+     * @param waitMs the longest wait in milliseconds
+     * @return the pending acquire
+     */
     public PendingLease offerAcquire(final String resource, final long ttlMs, final long waitMs) {
         final boolean isOutermost = engine.thread().enter();
         try {
@@ -127,7 +140,13 @@ public final class LeaseCalls implements AutoCloseable {
         return pending;
     }
 
-    /** Prolongs a lease. @param grant of it @param ttlMs from now @return the lease */
+    /**
+     * Renews a lease.
+     *
+     * @param grant the lease's grant
+     * @param ttlMs the lease's TTL in milliseconds
+     * @return the lease
+     */
     public Lease renew(final Grant grant, final long ttlMs) {
         final LeaseCommand renew = LeaseCommand.renew(engine.requestIds().next(), grant, ttlMs);
         final LeaseAnswer answer = engine.call(renew);
@@ -138,13 +157,22 @@ public final class LeaseCalls implements AutoCloseable {
         return new Lease(renewed, answer.remainingMs(), renew.pace().firstSentNs());
     }
 
-    /** Ends a lease. @param grant of it */
+    /**
+     * Releases a lease.
+     *
+     * @param grant the lease's grant
+     */
     public void release(final Grant grant) {
         Outcomes.check(
                 grant, engine.call(LeaseCommand.release(engine.requestIds().next(), grant)), LeaseVerdict.RELEASED);
     }
 
-    /** Begins a release. @param grant of the lease @return under way */
+    /**
+     * Starts a release.
+     *
+     * @param grant the lease's grant
+     * @return the pending release
+     */
     public PendingRelease offerRelease(final Grant grant) {
         final boolean isOutermost = engine.thread().enter();
         try {
@@ -163,7 +191,13 @@ public final class LeaseCalls implements AutoCloseable {
         return pending;
     }
 
-    /** Keeps a lease. @param lease that is held @param listener that is told @return the keeper */
+    /**
+     * Renews a lease while the client is polled.
+     *
+     * @param lease a held lease
+     * @param listener the callback
+     * @return the keeper
+     */
     public LeaseKeeper keep(final Lease lease, final LeaseListener listener) {
         final boolean isOutermost = engine.thread().enter();
         try {
@@ -176,7 +210,13 @@ public final class LeaseCalls implements AutoCloseable {
         }
     }
 
-    /** Watches leases. @param prefix of their names @param listener that is told @return the watch */
+    /**
+     * Watches leases.
+     *
+     * @param prefix the resource name prefix; empty for all resources
+     * @param listener the callback
+     * @return the watch
+     */
     public LeaseWatch watch(final String prefix, final WatchListener listener) {
         final boolean isOutermost = engine.thread().enter();
         try {
@@ -192,7 +232,12 @@ public final class LeaseCalls implements AutoCloseable {
         }
     }
 
-    /** Describes a resource. @param resource its name @return who holds it */
+    /**
+     * Describes a resource.
+     *
+     * @param resource the resource name
+     * @return its lease state
+     */
     public LeaseState describe(final String resource) {
         Outcomes.checkName(resource);
         final LeaseAnswer answer =
@@ -203,7 +248,12 @@ public final class LeaseCalls implements AutoCloseable {
         return answer.state();
     }
 
-    /** Ends somebody's lease. @param resource its name @return the fresh grant */
+    /**
+     * Revokes a lease.
+     *
+     * @param resource the resource name
+     * @return the revocation
+     */
     public Revocation revoke(final String resource) {
         final LeaseState held = describe(resource);
         if (!held.isHeld()) {
@@ -225,7 +275,12 @@ public final class LeaseCalls implements AutoCloseable {
                 answer.state().holder());
     }
 
-    /** Lists leases. @param prefix of their names @return in their order */
+    /**
+     * Lists leases.
+     *
+     * @param prefix the resource name prefix; empty for all resources
+     * @return the leases, sorted by name
+     */
     public List<HeldLease> leases(final String prefix) {
         Outcomes.checkPrefix(prefix);
         final List<HeldLease> leases = new ArrayList<>();
@@ -242,36 +297,44 @@ public final class LeaseCalls implements AutoCloseable {
         return leases;
     }
 
-    /** Why the sequencer does not let this client in. @return null if it does, or did not say */
+    /** {@return the sequencer's login refusal, or null if there is none} */
     public LoginRefusedException refusal() {
         return engine.refusal();
     }
 
-    /** Who may do what. @return the calls of operators */
+    /** {@return the access rule calls} */
     public AccessCalls access() {
         return access;
+    }
+
+    LeaseEngine engine() {
+        return engine;
     }
 
     LeaseAnswer call(final LongFunction<LeaseCommand> command) {
         return engine.call(command.apply(engine.requestIds().next()));
     }
 
-    /** Heals leases. @return what does it */
+    /** {@return the healer} */
     public Healer healer() {
         return new Healer(engine, clientId);
     }
 
-    /** Calls about the keys of the seals. @return the calls */
+    /** {@return the seal key calls} */
     public KeyCalls keys() {
         return new KeyCalls(engine, clientId);
     }
 
-    /** Calls about the limits of the lease table. @return the calls */
+    /** {@return the limit calls} */
     public LimitCalls limits() {
         return new LimitCalls(this, clientId);
     }
 
-    /** Lets everything under way go on. @return work done */
+    /**
+     * Runs one duty cycle.
+     *
+     * @return the work count
+     */
     public int poll() {
         return engine.poll();
     }

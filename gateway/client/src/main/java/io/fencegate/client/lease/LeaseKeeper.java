@@ -6,8 +6,11 @@ import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
 
 /**
- * Renews a lease at a third of its TTL until it is closed or the lease is lost, whenever the client is polled. The first
- * renewal is sent at once, however young the lease is. It never acquires again. Other leases are asked for meanwhile:
+ * Renews a lease, but only while its client is polled or inside a blocking call. There is no background renewal: if the
+ * thread does other work for longer than the time left, the lease expires.
+ *
+ * <p>The first renewal is due immediately and later ones every third of the TTL, until the keeper is closed or the
+ * lease is lost. A lost lease is never reacquired. Other calls can run meanwhile:
  *
  * <pre>{@code
  * Lease lease = client.acquire("orders", Duration.ofSeconds(20), Duration.ZERO);
@@ -20,7 +23,7 @@ import io.fencegate.client.session.lease.LeaseLoss;
  * }
  * }</pre>
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LeaseKeeper implements LeaseTask, AutoCloseable {
     private final LeaseEngine engine;
@@ -37,6 +40,7 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
                 lease.grant(), lease.remainingMs(), lease.firstSentNs(), System.nanoTime(), engine.jitter());
     }
 
+    /** Internal: called by the client in each duty cycle. */
     @Override
     public int work(final long realNs, final long nowNs) {
         int workCount = 0;
@@ -76,36 +80,43 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
         }
     }
 
+    /** Internal: whether the client can stop polling this task. */
     @Override
     public boolean isOver() {
         return isClosed || session.loss() != null;
     }
 
-    /** The lease as the sequencer answered last. @return with the newest seal */
+    /** {@return the lease as last confirmed, with the newest seal} */
     public Lease lease() {
         return lease;
     }
 
-    /** Whether it is still kept. @return false once it is lost or this keeper is closed */
+    /** {@return true until this keeper is closed or learns that the lease is lost} */
     public boolean isKeeping() {
         return !isOver();
     }
 
     /**
-     * Whether the lease is known to be held now, by this process's clock.
+     * Checks by the local clock whether the lease is known to be held.
      *
-     * @return false also once this keeper is closed, or its client has begun to release or revoke the lease
+     * @return false if the last confirmation has run out, this keeper is closed, or its client has started to release
+     *     or revoke the lease
      */
     public boolean isConfirmed() {
         return !isClosed && session.isConfirmed(System.nanoTime());
     }
 
-    /** How the lease was lost. @return null as long as it is not */
+    /** {@return how the lease was lost, or null if no loss is known} */
     public LeaseLoss loss() {
         return session.loss();
     }
 
-    /** Stops keeping, and ends the lease. @return the release under way */
+    /**
+     * Stops renewing and starts to release the lease, without blocking.
+     *
+     * @return the pending release
+     * @throws IllegalStateException if too many releases are in progress; renewal continues
+     */
     public PendingRelease release() {
         final boolean isOutermost = engine.thread().enter();
         try {
@@ -117,7 +128,7 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
         }
     }
 
-    /** Stops keeping: nothing more is told, and the lease runs on until its time is over. */
+    /** Stops renewals and callbacks. The lease is not released, and runs until it expires. */
     @Override
     public void close() {
         final boolean isOutermost = engine.thread().enter();

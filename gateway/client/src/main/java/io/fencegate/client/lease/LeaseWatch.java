@@ -5,10 +5,10 @@ import io.fencegate.client.session.lease.WatchNews;
 import io.fencegate.client.session.lease.WatchSession;
 
 /**
- * A watch over leases, which goes on after a lost connection, a new leader, and a restart of the sequencer, and tells
- * where events may have been missed.
+ * A subscription to lease events, delivered a few at a time as the client is polled. It survives reconnects, leader
+ * changes and sequencer restarts, and reports possible gaps.
  *
- * <p>The client's thread. A poll tells at most what one poll of the connection brings: a few events.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LeaseWatch implements LeaseTask, AutoCloseable {
     private final LeaseEngine engine;
@@ -23,6 +23,7 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
         engine.session().add(session);
     }
 
+    /** Internal: called by the client in each duty cycle. */
     @Override
     public int work(final long realNs, final long nowNs) {
         int workCount = 0;
@@ -55,22 +56,23 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
         }
     }
 
+    /** Internal: whether the client can stop polling this task. */
     @Override
     public boolean isOver() {
         return isClosed;
     }
 
-    /** What is watched. @return the prefix of the names; empty: all */
+    /** {@return the watched resource name prefix; empty for all resources} */
     public String prefix() {
         return session.prefix();
     }
 
-    /** Whether the sequencer watches. @return false before its first answer, while it is not reached, and at the end */
+    /** {@return whether the subscription is confirmed, connected and not closed} */
     public boolean isWatching() {
         return !isClosed && session.isWatching();
     }
 
-    /** Ends the watch: nothing more is told. */
+    /** Cancels the subscription. No further callbacks occur. */
     @Override
     public void close() {
         final boolean isOutermost = engine.thread().enter();

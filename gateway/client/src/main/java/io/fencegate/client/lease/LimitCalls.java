@@ -6,9 +6,9 @@ import io.fencegate.client.session.lease.SequencerLimits;
 import java.util.function.LongFunction;
 
 /**
- * Calls about the limits of the sequencer's lease table.
+ * Blocking calls that read and change the limits of the sequencer's lease table.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LimitCalls {
     private final LeaseCalls calls;
@@ -20,26 +20,26 @@ public final class LimitCalls {
     }
 
     /**
-     * Asks for the limits.
+     * Reads the limits.
      *
-     * @return as they are now
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @return the current limits and their revision
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public SequencerLimits now() {
         return answer(requestId -> LeaseCommand.describeLimits(clientId, requestId));
     }
 
     /**
-     * Changes limits: an operator's call. One that falls below what is there ends nothing that lives: it only refuses what
-     * is new.
+     * Changes the limits. This is an operator call. A limit below current usage only refuses new requests.
      *
-     * @param wanted the limits as they were told, with other values; if they changed since, nothing is done
-     * @return the limits then
-     * @throws io.fencegate.client.error.LeaseRefusedException with NOT_ALLOWED, LIMITS_CHANGED or LIMIT_OUT_OF_RANGE
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time: it may be done
+     * @param wanted the result of {@link #now()} with new values; nothing changes if its revision is out of date
+     * @return the limits after the change
+     * @throws io.fencegate.client.error.LeaseRefusedException with {@code NOT_ALLOWED}, {@code LIMITS_CHANGED} or
+     *     {@code LIMIT_OUT_OF_RANGE}
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public SequencerLimits change(final SequencerLimits wanted) {
         return answer(requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted));

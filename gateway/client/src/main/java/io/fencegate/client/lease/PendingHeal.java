@@ -7,9 +7,10 @@ import io.fencegate.client.session.heal.HealState;
 import io.fencegate.client.session.lease.LeaseCommand;
 
 /**
- * A heal under way, which survives a lost connection, a new leader, and a restart of the sequencer.
+ * A heal in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
+ * restarts.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class PendingHeal implements LeaseTask {
     private final LeaseEngine engine;
@@ -21,6 +22,7 @@ public final class PendingHeal implements LeaseTask {
         this.session = session;
     }
 
+    /** Internal: called by the client in each duty cycle. */
     @Override
     public int work(final long realNs, final long nowNs) {
         final HealState before = session.state();
@@ -40,25 +42,27 @@ public final class PendingHeal implements LeaseTask {
         return next == null && session.state() == before ? 0 : 1;
     }
 
+    /** Internal: whether the client can stop polling this task. */
     @Override
     public boolean isOver() {
         return session.isDone();
     }
 
-    /** Whether the outcome is known. @return true from then on */
+    /** {@return whether the heal has succeeded or failed} */
     public boolean isDone() {
         return session.isDone();
     }
 
     /**
-     * The healed lease, whose token is above the fence that refused the old one: its resource can be opened.
+     * Returns the result without blocking.
      *
-     * @return as granted
-     * @throws IllegalStateException if it is not done
-     * @throws LeaseLostException if the lease is not this client's any more, and was not acquired
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses: with BAD_SEAL it does not believe
-     *     the proof, and the old lease stands
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time: the old lease may stand or not
+     * @return the new lease, with a token above the fence
+     * @throws IllegalStateException if {@link #isDone()} is false
+     * @throws LeaseLostException if the lease is no longer held
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refused; {@code BAD_SEAL} means that it
+     *     could not verify the proof, and the old lease remains
+     * @throws io.fencegate.client.error.NotReachableException if a command timed out; the old lease may have been
+     *     released
      */
     public Lease lease() {
         final LeaseCommand last = session.command();
@@ -77,7 +81,7 @@ public final class PendingHeal implements LeaseTask {
         };
     }
 
-    /** Resource whose lease is healed. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return session.refused().resource();
     }

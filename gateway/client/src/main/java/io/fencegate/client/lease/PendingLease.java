@@ -6,10 +6,10 @@ import io.fencegate.client.session.lease.AcquireSession;
 import io.fencegate.client.session.lease.LeaseCommand;
 
 /**
- * An acquire under way, which survives a lost connection, a new leader, and a restart of the sequencer: the place in the
- * queue is the client's, not its connection's.
+ * An acquire in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
+ * restarts. The client keeps its place in the queue.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class PendingLease implements LeaseTask {
     private final LeaseEngine engine;
@@ -24,6 +24,7 @@ public final class PendingLease implements LeaseTask {
                 new AcquireSession(acquire, engine.requestIds(), engine.times().callTimeoutNs());
     }
 
+    /** Internal: called by the client in each duty cycle. */
     @Override
     public int work(final long realNs, final long nowNs) {
         int workCount = 0;
@@ -49,28 +50,30 @@ public final class PendingLease implements LeaseTask {
         return workCount;
     }
 
+    /** Internal: whether the client can stop polling this task. */
     @Override
     public boolean isOver() {
         return session.isDone();
     }
 
-    /** Whether the outcome is known. @return true from then on */
+    /** {@return whether the acquire has succeeded or failed} */
     public boolean isDone() {
         return session.isDone();
     }
 
     /**
-     * The lease.
+     * Returns the result without blocking.
      *
-     * @return as granted
-     * @throws IllegalStateException if it is not done
-     * @throws io.fencegate.client.error.DeniedException if somebody else holds it, and it was not to be waited for
-     * @throws io.fencegate.client.error.WaitTimedOutException if it did not come free in time
-     * @throws WaitCancelledException if it was cancelled
-     * @throws io.fencegate.client.error.LeaseLostException if it came free, and ended again before this client knew
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses for another reason
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @return the granted lease
+     * @throws IllegalStateException if {@link #isDone()} is false
+     * @throws io.fencegate.client.error.DeniedException if another client holds the lease and the wait was zero
+     * @throws io.fencegate.client.error.WaitTimedOutException if the lease did not become free in time
+     * @throws WaitCancelledException if the acquire was cancelled
+     * @throws io.fencegate.client.error.LeaseLostException if the lease was granted but ended before this client
+     *     learned of it
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public Lease lease() {
         final LeaseCommand acquire = session.acquire();
@@ -86,20 +89,19 @@ public final class PendingLease implements LeaseTask {
         };
     }
 
-    /** Resource that is asked for. @return its name */
+    /** {@return the resource name} */
     public String resource() {
         return session.acquire().resource();
     }
 
-    /** Place in the queue as last told. @return from 1; 0 if not in the queue */
+    /** {@return the last reported queue position, starting at 1, or 0 if not queued} */
     public int place() {
         return session.isDone() ? 0 : session.acquire().answer().place();
     }
 
     /**
-     * Gives up. Whether the lease was granted just before, the sequencer decides: once this is done, {@link #lease()}
-     * tells, and a lease that it returns is this client's, to be released. It was not renewed: out of the queue it ends within
-     * seconds.
+     * Requests cancellation. A grant can win the race, so poll until done and call {@link #lease()}. Release any lease
+     * that it returns; one granted from the queue was not renewed and expires within seconds.
      */
     public void cancel() {
         final boolean isOutermost = engine.thread().enter();

@@ -6,9 +6,10 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 
 /**
- * A release under way, which survives a lost connection, a new leader, and a restart of the sequencer.
+ * A release in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
+ * restarts.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class PendingRelease implements LeaseTask {
     private final LeaseEngine engine;
@@ -22,6 +23,7 @@ public final class PendingRelease implements LeaseTask {
         this.release = release;
     }
 
+    /** Internal: called by the client in each duty cycle. */
     @Override
     public int work(final long realNs, final long nowNs) {
         if (release.isTimedOut() && unreachable == null) {
@@ -30,24 +32,25 @@ public final class PendingRelease implements LeaseTask {
         return 0;
     }
 
+    /** Internal: whether the client can stop polling this task. */
     @Override
     public boolean isOver() {
         return release.isDone();
     }
 
-    /** Whether the outcome is known. @return true from then on */
+    /** {@return whether the release has succeeded or failed} */
     public boolean isDone() {
         return release.isDone();
     }
 
     /**
-     * Throws what went wrong.
+     * Throws if the release failed. Does not block.
      *
-     * @throws IllegalStateException if it is not done
-     * @throws io.fencegate.client.error.LeaseLostException if the lease had ended before
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses for another reason
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @throws IllegalStateException if {@link #isDone()} is false
+     * @throws io.fencegate.client.error.LeaseLostException if the lease had already ended
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer refuses the login
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public void check() {
         if (!isDone()) {

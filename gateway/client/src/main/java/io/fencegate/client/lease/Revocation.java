@@ -3,13 +3,12 @@ package io.fencegate.client.lease;
 import io.fencegate.core.grant.Grant;
 
 /**
- * A lease that an operator ended.
+ * The result of revoking a lease.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param grant the operator's fresh grant: it has no lease, and serves to open the resource at its gateway, so that the
- *     old holder is fenced at once
- * @param revokedToken token of the lease that ended
- * @param revokedHolder clientId of its holder
+ * @param grant a new grant without a lease; open it at the gateway to fence the old holder immediately
+ * @param revokedToken the revoked lease's token
+ * @param revokedHolder the client ID of its holder
  */
 public record Revocation(Grant grant, long revokedToken, long revokedHolder) {}

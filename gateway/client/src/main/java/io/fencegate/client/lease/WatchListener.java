@@ -4,24 +4,36 @@ import io.fencegate.client.session.lease.LeaseEvent;
 import io.fencegate.core.grant.LeaseVerdict;
 
 /**
- * Told what happens to leases.
+ * Receives the events of a {@link LeaseWatch}.
  *
- * <p>Called by the thread that polls the client or is inside one of its blocking calls. It may call what does not block
- * ({@code offer…}, {@code close} of a keeper, a watch, a pending lease), and nothing else of the client.
+ * <p>Callbacks run on the client's thread, inside a poll or a blocking call. They may call the {@code offer} methods,
+ * close a keeper or watch, or cancel a pending lease, but must not call client methods that block or poll.
  */
 public interface WatchListener {
-    /** The sequencer watches from here on. @param revision number of lease events so far */
+    /**
+     * Called when the subscription becomes active.
+     *
+     * @param revision the number of lease events so far
+     */
     default void onWatching(final long revision) {}
 
-    /** Something happened. @param event in the order of the sequencer's log */
+    /**
+     * Called for each event, in the order of the sequencer's log.
+     *
+     * @param event the event
+     */
     void onEvent(LeaseEvent event);
 
     /**
-     * Events may have been missed: the connection was lost, or this client took them in too slowly. Whoever mirrors the
-     * leases should list them again. {@link #onWatching} follows.
+     * Called when events may have been missed because the connection was lost or the client polled too slowly. List the
+     * leases again to refresh any cached state. {@link #onWatching} follows.
      */
     void onGap();
 
-    /** The sequencer refuses the watch: it is over. @param verdict the rule that refused */
+    /**
+     * Called when the sequencer refuses the watch, which ends it.
+     *
+     * @param verdict the reason for the refusal
+     */
     void onRefused(LeaseVerdict verdict);
 }

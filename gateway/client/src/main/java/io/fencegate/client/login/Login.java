@@ -9,13 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * As whom a client logs in at sequencer and gateway, and its secret. The slow step of a login is made once: what comes of it
- * is kept for as long as the same is asked for.
+ * A principal's credentials for the sequencer and the gateway. Derived keys are cached, so reconnects skip the slow key
+ * derivation.
  *
- * <p>Any thread. The secret is not in its printed form, nor in any error.
+ * <p>Thread-safe. The secret never appears in {@code toString()} or in an exception.
  */
 public final class Login {
-    /** Does not log in. */
+    /** No credentials: the client is anonymous. */
     public static final Login NONE = new Login(Principal.ANONYMOUS, new byte[0], false);
 
     /** Shortest secret, in bytes. */
@@ -46,12 +46,12 @@ public final class Login {
     }
 
     /**
-     * Logs in.
+     * Creates a login.
      *
-     * @param name of the principal
-     * @param secret of the principal, {@link #SECRET_LENGTH_MIN} bytes or more
+     * @param name the principal's name; see {@link Principal}
+     * @param secret the secret, 12 to 1,024 bytes in UTF-8
      * @return the login
-     * @throws IllegalArgumentException if it is no name, or no secret
+     * @throws IllegalArgumentException if the name or the secret's length is invalid
      */
     public static Login of(final String name, final String secret) {
         if (!Principal.isName(name)) {
@@ -79,12 +79,12 @@ public final class Login {
         return new Login(principal, secret, true);
     }
 
-    /** Whether a server must sign. @return false by default */
+    /** {@return whether servers must authenticate themselves; false by default} */
     public boolean isServerSignatureRequired() {
         return isServerSignatureRequired;
     }
 
-    /** Who logs in. @return anonymous: nobody in particular */
+    /** {@return the principal, which is anonymous for {@link #NONE}} */
     public Principal principal() {
         return principal;
     }

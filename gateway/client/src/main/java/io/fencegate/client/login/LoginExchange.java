@@ -11,9 +11,9 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 
 /**
- * The client's half of one login, on one connection.
+ * Internal: the client side of the login handshake on one connection.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LoginExchange implements CredentialsSupplier {
     private static final byte[] NOTHING = new byte[0];
@@ -27,10 +27,10 @@ public final class LoginExchange implements CredentialsSupplier {
     private boolean isForged;
 
     /**
-     * Logs in so.
+     * Creates an exchange.
      *
-     * @param login as whom
-     * @param place where
+     * @param login the credentials
+     * @param place the kind of server
      */
     public LoginExchange(final Login login, final LoginPlace place) {
         this.login = login;
@@ -68,7 +68,7 @@ public final class LoginExchange implements CredentialsSupplier {
         return Scram.proof(clientKey, transcript);
     }
 
-    /** Whether the connection may be used. @return false if the server's signature is wrong, or required and missing */
+    /** {@return false if the server's signature is wrong, or required and missing} */
     public boolean acceptsServer() {
         return !isForged && (isSigned || !login.isServerSignatureRequired());
     }

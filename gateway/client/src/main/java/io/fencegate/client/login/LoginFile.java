@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A file with a client's name and secret: one line, {@code name:secret}, and any comment lines that start with {@code #}.
+ * Reads a credentials file: one {@code name:secret} line, plus any comment lines starting with {@code #}.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class LoginFile {
     private static final int LENGTH_MAX = 4096;
@@ -16,10 +16,11 @@ public final class LoginFile {
     /**
      * Reads a login.
      *
-     * @param file with a mode that {@link SecretFile} accepts
+     * @param file a file with permissions that {@link SecretFile} accepts, such as 0600
      * @return the login
-     * @throws IOException if it cannot be read
-     * @throws IllegalArgumentException if others may use it, or it holds no login; never with what it holds
+     * @throws IOException if the file cannot be read
+     * @throws IllegalArgumentException if the permissions are too wide or the content is invalid; the message never
+     *     includes the secret
      */
     public static Login read(final Path file) throws IOException {
         final String line = SecretFile.read(file, "credentials", LENGTH_MAX)

@@ -5,9 +5,9 @@ import io.fencegate.core.login.LoginPlace;
 import io.fencegate.core.login.LoginRefusal;
 
 /**
- * Logs in, as often as there is a new connection.
+ * Internal: creates a login handshake for each new connection.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LoginSupplier {
     private static final int HOPELESS_IN_ROW = 2;
@@ -20,35 +20,39 @@ public final class LoginSupplier {
     private boolean isNews;
 
     /**
-     * Logs in so.
+     * Creates a supplier.
      *
-     * @param login as whom
-     * @param place where
+     * @param login the credentials
+     * @param place the kind of server
      */
     public LoginSupplier(final Login login, final LoginPlace place) {
         this.login = login;
         this.place = place;
     }
 
-    /** The next connection's exchange. @return what Aeron asks */
+    /** {@return a new exchange for the next connection} */
     public CredentialsSupplier next() {
         exchange = new LoginExchange(login, place);
         return exchange;
     }
 
-    /** Whether the newest connection may be used. @return see {@link LoginExchange#acceptsServer} */
+    /** {@return the result of {@link LoginExchange#acceptsServer} for the newest connection} */
     public boolean acceptsServer() {
         return exchange.acceptsServer();
     }
 
-    /** The client was let in. */
+    /** Records a successful login. */
     public void onLetIn() {
         refusal = null;
         refusalsInRow = 0;
         isNews = false;
     }
 
-    /** The client was not let in. @param reason where it is known without the sequencer's word, else null */
+    /**
+     * Records a failed login.
+     *
+     * @param reason the reason if it was determined locally, otherwise null
+     */
     public void onRefused(final LoginRefusal reason) {
         refusalsInRow++;
         isNews = true;
@@ -60,14 +64,13 @@ public final class LoginSupplier {
         }
     }
 
-    /** Why the last attempt was refused. @return null if it was not */
+    /** {@return why the last attempt was refused, or null if it was not} */
     public LoginRefusal refusal() {
         return refusal;
     }
 
     /**
-     * Whether this client was refused once more by something that does not pass by itself: twice in a row, since one may be
-     * refused for being too slow, too.
+     * Checks for a permanent refusal. It takes two in a row, because a slow login is also refused.
      *
      * @return true once for each refusal
      */
@@ -77,7 +80,7 @@ public final class LoginSupplier {
         return isHopeless;
     }
 
-    /** Who logs in. @return its name, empty: nobody in particular */
+    /** {@return the principal's name; empty if anonymous} */
     public String name() {
         return login.principal().name();
     }

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Reads a file of keys or credentials after checking its permissions. The widest mode is 0640, or 0644 if the environment
- * has {@code FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true}.
+ * Internal: reads a key or credentials file after checking its permissions. The widest mode is 0640, or 0644 if the
+ * environment has {@code FENCEGATE_ALLOW_WORLD_READABLE_SECRETS=true}.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class SecretFile {
     private static final String OVERRIDE = "FENCEGATE_ALLOW_WORLD_READABLE_SECRETS";

@@ -21,15 +21,23 @@ import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 
 /**
- * The records of a resource, in their order, each once. A lost connection is begun anew by itself, and goes on behind the
- * last record that was told.
+ * Streams a resource's records in order, each once. After a lost connection it resumes after the last delivered record.
  *
- * <p>The client's thread. {@link #poll} does not wait, and does not allocate per record.
+ * <p>Not thread-safe: use it on its client's thread.
  */
 public final class RecordReplay implements AutoCloseable {
     private static final int POLL_LIMIT = 64;
 
-    /** What a replay needs of its client. */
+    /**
+     * Internal: the parts of the client that a replay uses.
+     *
+     * @param driver supplies the Aeron client, or null while disconnected
+     * @param gateway the gateway's address
+     * @param clientId the client ID
+     * @param times the timeouts
+     * @param thread detects concurrent use
+     * @param timer the timer of blocking calls
+     */
     public record Place(
             Supplier<Aeron> driver,
             GatewayPlace gateway,
@@ -63,10 +71,10 @@ public final class RecordReplay implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * Nothing is asked for yet.
+     * Internal: use {@link io.fencegate.client.FencegateClient#replay} instead.
      *
-     * @param place of the client
-     * @param range of records
+     * @param place the parts of the client
+     * @param range the records to replay
      */
     public RecordReplay(final Place place, final ReplayRange range) {
         this.place = place;
@@ -76,18 +84,19 @@ public final class RecordReplay implements AutoCloseable {
     }
 
     /**
-     * Tells the records that have come, and does not wait. What a replay fails with, but for what the handler throws, it
-     * fails with again at every later call.
+     * Delivers the records that have arrived, without blocking or allocating per record. A failure is thrown again by
+     * every later call, unless it came from the handler.
      *
-     * @param handler of each record
-     * @param limit of fragments to take in: a record has one for each 1,300 bytes or so
-     * @return work done
-     * @throws RefusedException with UNKNOWN_RESOURCE or NO_RECORD where there is nothing, TRIMMED where retention has removed
-     *     what was to come next, SESSION_LIMIT or OVERLOADED where the gateway does not replay now, LOGIN_REQUIRED,
-     *     WRONG_CREDENTIALS or NOT_ALLOWED where this client may not have it
-     * @throws GatewayWentBackException if the gateway has another journal than before, or an earlier generation of it
-     * @throws AcknowledgedWritesLostException if it does not know any more what it had told
-     * @throws IllegalStateException if it was closed before its end
+     * @param handler receives each record on the calling thread
+     * @param limit the maximum number of fragments to read; a record takes one per 1,300 bytes or so
+     * @return the work count; 0 if idle
+     * @throws RefusedException with {@code UNKNOWN_RESOURCE} or {@code NO_RECORD} if there are no records;
+     *     {@code TRIMMED} if retention removed the next one; {@code CORRUPT_PAYLOAD} if it is damaged;
+     *     {@code SESSION_LIMIT} or {@code OVERLOADED} if the gateway is busy; {@code LOGIN_REQUIRED},
+     *     {@code WRONG_CREDENTIALS} or {@code NOT_ALLOWED} if access is denied
+     * @throws GatewayWentBackException if the gateway's journal was replaced or restored
+     * @throws AcknowledgedWritesLostException if the gateway has lost a record that it delivered
+     * @throws IllegalStateException if the replay was closed before it completed
      */
     public int poll(final ReplayListener handler, final int limit) {
         place.thread().enterAlone();
@@ -99,12 +108,12 @@ public final class RecordReplay implements AutoCloseable {
     }
 
     /**
-     * Tells every record of the range, and returns when all are told; of a range that follows, never.
+     * Blocks until every record in the range is delivered. For a following range it never returns normally. It also
+     * throws the exceptions of {@link #poll}.
      *
-     * @param handler of each record
-     * @throws NotReachableException if the gateway was not reached, or refused to go on, for the time of a call, or this thread
-     *     was interrupted
-     * @throws RefusedException as {@link #poll} does, and what else that throws
+     * @param handler receives each record on the calling thread
+     * @throws NotReachableException if the gateway is unavailable for the call timeout, or the thread is interrupted
+     * @throws RefusedException if the gateway refuses the replay
      */
     public void readAll(final ReplayListener handler) {
         place.thread().enterAlone();
@@ -129,7 +138,11 @@ public final class RecordReplay implements AutoCloseable {
         }
     }
 
-    /** What a caller throws who has waited for too long. @return with the reason why the gateway was not reached */
+    /**
+     * Creates an exception for a caller that enforces its own timeout around {@link #poll}.
+     *
+     * @return an exception with the reason for the last connection failure
+     */
     public NotReachableException unreachable() {
         return NotReachableException.ofGateway(
                 "unreachable=gateway resource=" + range.resource() + " "
@@ -137,12 +150,12 @@ public final class RecordReplay implements AutoCloseable {
                 null);
     }
 
-    /** Whether every record of the range was told. @return true for good; never where the range follows, or it failed */
+    /** {@return whether all records were delivered; always false for a following or failed replay} */
     public boolean isDone() {
         return isDone;
     }
 
-    /** Whether a gateway has taken the request, and the connection stands. @return false while it is sought */
+    /** {@return whether the gateway has accepted the request and is still connected} */
     public boolean isBegun() {
         return isBegun;
     }
@@ -249,7 +262,7 @@ public final class RecordReplay implements AutoCloseable {
         session.lose(reason);
     }
 
-    /** Ends the replay, at any time. */
+    /** Closes the replay and its connection. Must not be called from a listener. */
     @Override
     public void close() {
         place.thread().enterAlone();

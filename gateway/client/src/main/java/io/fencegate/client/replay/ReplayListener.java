@@ -1,15 +1,15 @@
 package io.fencegate.client.replay;
 
 /**
- * Takes replayed records. Called by the thread that polls a {@link RecordReplay}, from inside that call; it may not call
- * what blocks or polls. What it throws, that call throws, and the record counts as told.
+ * Receives replayed records on the thread that polls a {@link RecordReplay}. It must not call client methods that block
+ * or poll. An exception propagates to the caller, and the record counts as delivered.
  */
 @FunctionalInterface
 public interface ReplayListener {
     /**
-     * The next record.
+     * Called for each record, in order.
      *
-     * @param record borrowed: valid during this call
+     * @param record a view that is valid only during this call
      */
     void onRecord(ReplayedRecord record);
 }

@@ -4,18 +4,27 @@ import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Token;
 
 /**
- * Which records of a resource to replay: all that are kept up to now, unless something else is said.
+ * Selects the records of a resource to replay.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param resource name of the resource
- * @param position records from this position on; 0: from the oldest one that is kept
- * @param token records of this token and later ones; 0: of any
- * @param sequence of that token, records from this sequence on; 0 without a token
- * @param isFollowing whether to go on with what is written later, without an end
+ * @param resource the resource name
+ * @param position the first journal position, or 0 for the oldest retained record
+ * @param token the first token, or 0 for any
+ * @param sequence the first sequence under that token, or 0 if the token is 0
+ * @param isFollowing whether to keep delivering new records indefinitely
  */
 public record ReplayRange(String resource, long position, long token, long sequence, boolean isFollowing) {
-    /** Checks every value. */
+    /**
+     * Validates the range.
+     *
+     * @param resource the resource name
+     * @param position the first journal position, or 0 for the oldest retained record
+     * @param token the first token, or 0 for any
+     * @param sequence the first sequence under that token, or 0 if the token is 0
+     * @param isFollowing whether to keep delivering new records indefinitely
+     * @throws IllegalArgumentException if the name or the starting point is invalid
+     */
     public ReplayRange {
         if (!ResourceName.isValid(resource)) {
             throw new IllegalArgumentException(ResourceName.RULE + ": resource=" + resource);
@@ -29,35 +38,44 @@ public record ReplayRange(String resource, long position, long token, long seque
         }
     }
 
-    /** Every record that is kept, up to now. @param resource its name @return the range */
+    /**
+     * Selects all retained records written so far.
+     *
+     * @param resource the resource name
+     * @return the range
+     */
     public static ReplayRange of(final String resource) {
         return new ReplayRange(resource, 0, 0, 0, false);
     }
 
     /**
-     * Begins at a position of the journal. If retention has removed records of the resource behind it, the replay is refused
-     * with TRIMMED: so 1 asks for really everything.
+     * Starts at a journal position. The replay fails with {@code TRIMMED} if retention has removed records of the
+     * resource from there on, so position 1 demands the complete history.
      *
-     * @param first position, from 1
-     * @return a changed range
+     * @param first the first position, at least 1
+     * @return a copy with the change
      */
     public ReplayRange fromPosition(final long first) {
         return new ReplayRange(resource, first, 0, 0, isFollowing);
     }
 
     /**
-     * Begins at a write, or at the next one that was accepted. If retention may have removed that, the replay is refused
-     * with TRIMMED.
+     * Starts at a given write, or the next accepted one. The replay fails with {@code TRIMMED} if retention may have
+     * removed it.
      *
-     * @param firstToken of the write
-     * @param firstSequence of the write, from 1
-     * @return a changed range
+     * @param firstToken the write's token
+     * @param firstSequence the write's sequence, at least 1
+     * @return a copy with the change
      */
     public ReplayRange fromWrite(final long firstToken, final long firstSequence) {
         return new ReplayRange(resource, 0, firstToken, firstSequence, isFollowing);
     }
 
-    /** Goes on with what is written later, also in a resource that nobody has opened yet. @return a changed range */
+    /**
+     * Keeps delivering new records as they are written, even if the resource has not been opened yet.
+     *
+     * @return a copy with the change
+     */
     public ReplayRange following() {
         return new ReplayRange(resource, position, token, sequence, true);
     }

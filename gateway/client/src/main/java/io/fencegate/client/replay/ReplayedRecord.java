@@ -5,9 +5,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One accepted record, as a view: valid during the call that is given it.
- *
- * <p>Reused for every record; the thread that polls.
+ * A reused view of one accepted record. It is valid only during the callback and on the polling thread; copy anything
+ * you need later.
  */
 public final class ReplayedRecord {
     private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
@@ -42,32 +41,32 @@ public final class ReplayedRecord {
                 && sequence == other.sequence;
     }
 
-    /** Token under which it was written. @return the token */
+    /** {@return the token under which the record was written} */
     public long token() {
         return token;
     }
 
-    /** Sequence of the write under this token. @return from 1 */
+    /** {@return the write's sequence under its token, starting at 1} */
     public long sequence() {
         return sequence;
     }
 
-    /** Generation of the gateway that accepted it. @return from 1 */
+    /** {@return the generation of the gateway that accepted the record, starting at 1} */
     public long generation() {
         return generation;
     }
 
-    /** Position of the record in the journal. @return from 1; rises from record to record */
+    /** {@return the record's journal position, which is positive and increases with each record} */
     public long position() {
         return position;
     }
 
-    /** When it was accepted, by the clock of the gateway's machine, for people. @return nanoseconds since 1970-01-01T00:00Z */
+    /** {@return the gateway's wall-clock time of acceptance, in nanoseconds since the Unix epoch; not for ordering} */
     public long timestampNs() {
         return timestampNs;
     }
 
-    /** Its bytes, checked against their CRC. @return a borrowed view of exactly these bytes */
+    /** {@return a view of exactly the payload bytes, verified against their CRC} */
     public DirectBuffer payload() {
         return payload;
     }

@@ -1,18 +1,26 @@
 package io.fencegate.client.session;
 
 /**
- * How long calls, their attempts, and the pauses between connections last.
+ * Public API: call timeouts and reconnect delays, all in nanoseconds.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param callTimeoutNs longest time of a call, in nanoseconds
- * @param attemptTimeoutNs how long the first attempt within a call waits for its answer, in nanoseconds; doubled at each
- *     repeat
- * @param reconnectFirstNs pause before a lost connection is begun anew, in nanoseconds; doubled at each failure
- * @param reconnectLongestNs longest such pause, in nanoseconds
+ * @param callTimeoutNs the timeout of a call
+ * @param attemptTimeoutNs the timeout of a call's first attempt; doubles with each retry
+ * @param reconnectFirstNs the first reconnect delay; doubles with each failure
+ * @param reconnectLongestNs the longest reconnect delay
  */
 public record CallTimes(long callTimeoutNs, long attemptTimeoutNs, long reconnectFirstNs, long reconnectLongestNs) {
-    /** Checks the times. */
+    /**
+     * Validates the times.
+     *
+     * @param callTimeoutNs the timeout of a call
+     * @param attemptTimeoutNs the timeout of a call's first attempt; doubles with each retry
+     * @param reconnectFirstNs the first reconnect delay; doubles with each failure
+     * @param reconnectLongestNs the longest reconnect delay
+     * @throws IllegalArgumentException if a time is not positive, the attempt timeout exceeds the call timeout, or the
+     *     first delay exceeds the longest
+     */
     public CallTimes {
         if (callTimeoutNs <= 0 || attemptTimeoutNs <= 0 || reconnectFirstNs <= 0) {
             throw new IllegalArgumentException("timeouts and delays must be positive: callTimeoutNs=" + callTimeoutNs
@@ -29,12 +37,21 @@ public record CallTimes(long callTimeoutNs, long attemptTimeoutNs, long reconnec
         }
     }
 
-    /** Attempts grow up to the whole call, so that a slow machine is not kept from its answer by impatience. @return new */
+    /**
+     * Internal: creates a timer whose attempts grow up to the call timeout.
+     *
+     * @return the timer
+     */
     public RetryTimer newRetryTimer() {
         return new RetryTimer(attemptTimeoutNs, callTimeoutNs);
     }
 
-    /** The pauses between connections. @param jitter draws half of each pause @return new */
+    /**
+     * Internal: creates the reconnect backoff.
+     *
+     * @param jitter randomizes half of each delay
+     * @return the backoff
+     */
     public Backoff newBackoff(final Jitter jitter) {
         return new Backoff(reconnectFirstNs, reconnectLongestNs, jitter);
     }

@@ -3,25 +3,25 @@ package io.fencegate.core.access;
 import io.fencegate.core.grant.ResourceName;
 
 /**
- * What one principal, or everybody, may do with the resources whose names begin so. Any text makes a rule; whether it is
- * one, {@link #isSound} tells.
+ * Public API: the rights of a principal on a resource name prefix. The constructor does not validate; see
+ * {@link #isSound}.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param principal its name, or {@link #EVERYBODY}
- * @param prefix of the names; empty: all
- * @param rights a sum of {@link Right#bit()}
+ * @param principal the principal's name, or {@link #EVERYBODY}
+ * @param prefix the resource name prefix; empty for all resources
+ * @param rights a bit mask of {@link Right#bit()} values
  */
 public record AccessRule(String principal, String prefix, int rights) {
-    /** Stands for every principal, and for who did not log in. */
+    /** Matches every principal, including anonymous clients. */
     public static final String EVERYBODY = "*";
 
-    /** The rule as a message states it. */
+    /** The requirements for a valid rule, for error messages. */
     public static final String RULE =
             Principal.RULE + ", or * for everybody; the prefix must be empty or the start of a resource name; the "
                     + "operate right requires a named principal and an empty prefix";
 
-    /** Whether the table may hold it: with a right at least, and no right that it can not give. @return false if not */
+    /** {@return whether the rule has at least one right, only known rights, and satisfies {@link #RULE}} */
     public boolean isSound() {
         final boolean isNamed = Principal.isName(principal);
         final boolean mayOperate = isNamed && prefix.isEmpty();
@@ -33,10 +33,10 @@ public record AccessRule(String principal, String prefix, int rights) {
     }
 
     /**
-     * The same with other rights.
+     * Replaces the rights.
      *
-     * @param other rights
-     * @return another rule for the same principal and prefix
+     * @param other the new bit mask
+     * @return a rule for the same principal and prefix
      */
     public AccessRule with(final int other) {
         return new AccessRule(principal, prefix, other);

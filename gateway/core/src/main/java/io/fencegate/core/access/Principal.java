@@ -1,27 +1,28 @@
 package io.fencegate.core.access;
 
 /**
- * Who a client is known to be: the name with which it logged in, or nobody in particular. It never replaces the
- * clientId, which tells a paused process from its successor.
+ * Public API: the name under which a client logged in. Clients that share a principal are still separate holders,
+ * distinguished by client ID.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param name 1 to 64 letters, digits and {@code ._@-}; empty: nobody in particular
+ * @param name 1 to 64 ASCII letters, digits and {@code ._@-}; empty if anonymous
  */
 public record Principal(String name) {
-    /** Who did not log in. */
+    /** The principal of a client that did not log in. */
     public static final Principal ANONYMOUS = new Principal("");
 
     /** Longest name, in bytes. */
     public static final int NAME_LENGTH_MAX = 64;
 
-    /** The rule as a message states it. */
+    /** The naming rule, for error messages. */
     public static final String RULE = "a principal name must be 1 to 64 characters from A-Z a-z 0-9 . _ @ -";
 
     /**
-     * Checks the name.
+     * Validates the name.
      *
-     * @throws IllegalArgumentException if it is neither a name nor empty
+     * @param name 1 to 64 ASCII letters, digits and {@code ._@-}; empty if anonymous
+     * @throws IllegalArgumentException if the name is neither valid nor empty
      */
     public Principal {
         if (!name.isEmpty() && !isName(name)) {
@@ -29,16 +30,16 @@ public record Principal(String name) {
         }
     }
 
-    /** Whether it is known who this is. @return false for who did not log in */
+    /** {@return false if this principal is anonymous} */
     public boolean isNamed() {
         return !name.isEmpty();
     }
 
     /**
-     * Whether a text is a name.
+     * Checks a principal name.
      *
-     * @param text any, or null
-     * @return true if a principal may be called so
+     * @param text any string, or null
+     * @return whether it is a valid, non-empty name
      */
     public static boolean isName(final String text) {
         if (text == null || text.isEmpty() || text.length() > NAME_LENGTH_MAX) {

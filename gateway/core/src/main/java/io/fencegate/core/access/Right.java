@@ -4,23 +4,18 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * What a principal may be allowed. A set of rights is a sum of their bits; the bits stand on the wire and in snapshots
- * and never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** Public API: a permission at the sequencer. A set of rights is a bit mask, whose bits are stable across releases. */
 public enum Right {
-    /** Acquires, renews and releases leases, and ends its own waits. */
+    /** Acquire, renew and release leases, and cancel one's own waits. */
     ACQUIRE(1),
-    /** Ends leases whoever holds them. */
+    /** Revoke any holder's lease. */
     REVOKE(2),
-    /** Watches, lists and describes leases. */
+    /** Watch, list and describe leases. */
     WATCH(4),
-    /** Changes and sees who may do what, and does what else only an operator may. It is for no resource: its prefix is empty. */
+    /** Read and change access rules, and run other operator commands. Requires an empty prefix. */
     OPERATE(8);
 
-    /** All rights. */
+    /** The bit mask of all rights. */
     public static final int ALL = 15;
 
     private final int bit;
@@ -29,26 +24,26 @@ public enum Right {
         this.bit = bit;
     }
 
-    /** The number that stands for this right alone. @return a power of two */
+    /** {@return this right's bit, a power of two} */
     public int bit() {
         return bit;
     }
 
     /**
-     * Whether this right is among others.
+     * Tests a bit mask for this right.
      *
-     * @param rights a sum of bits
-     * @return true if so
+     * @param rights a bit mask of {@link Right#bit()} values
+     * @return whether the mask includes it
      */
     public boolean isIn(final int rights) {
         return (rights & bit) != 0;
     }
 
     /**
-     * The rights that a sum of bits stands for.
+     * Decodes a bit mask, ignoring unknown bits.
      *
-     * @param rights a sum of bits; those of no right are passed over
-     * @return the rights, in their order
+     * @param rights a bit mask of {@link Right#bit()} values
+     * @return the rights in declaration order
      */
     public static Set<Right> of(final int rights) {
         final Set<Right> found = EnumSet.noneOf(Right.class);
@@ -60,7 +55,7 @@ public enum Right {
         return found;
     }
 
-    /** The name that people use. @return in lower case */
+    /** {@return the display name, in lower case} */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

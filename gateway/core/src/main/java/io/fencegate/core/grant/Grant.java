@@ -1,22 +1,27 @@
 package io.fencegate.core.grant;
 
 /**
- * What the sequencer hands out: the right to write to a resource until somebody else is granted a higher token. It
- * carries all that a gateway's check needs. {@link Ticket} is its printable form.
+ * The right to write to a resource until a higher token is opened at its gateway. The sequencer issues it, and it
+ * contains everything that the gateway checks. {@link Ticket} is its text form.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param resource name of the resource, see {@link ResourceName}
- * @param token of the grant, see {@link Token#isValid}
- * @param clientId holder to which it was granted
- * @param ttlMs time to live of the lease in milliseconds, positive
- * @param seal of the grant, 0 where the sequencer has no key
+ * @param resource the resource name
+ * @param token the fencing token
+ * @param clientId the holder's client ID
+ * @param ttlMs the lease's TTL in milliseconds
+ * @param seal the grant's MAC, or 0 if the sequencer has no seal key
  */
 public record Grant(String resource, long token, long clientId, long ttlMs, long seal) {
     /**
-     * Checks the parts.
+     * Validates the grant.
      *
-     * @throws IllegalArgumentException if no sequencer could have issued this grant
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param clientId the holder's client ID
+     * @param ttlMs the lease's TTL in milliseconds
+     * @param seal the grant's MAC, or 0 if the sequencer has no seal key
+     * @throws IllegalArgumentException if the name or token is invalid, or the TTL is not positive
      */
     public Grant {
         if (!ResourceName.isValid(resource)) {
@@ -32,16 +37,16 @@ public record Grant(String resource, long token, long clientId, long ttlMs, long
     }
 
     /**
-     * The same grant as it was answered last: with another seal where the sequencer's key is another one by now.
+     * Applies a renewal, which may carry a new seal after a key rotation.
      *
      * @param other any grant
-     * @return the other one if it is the same right of the same holder, else this one
+     * @return {@code other} if it has the same resource, token and holder; otherwise this grant
      */
     public Grant renewedBy(final Grant other) {
         return other.token == token && other.clientId == clientId && other.resource.equals(resource) ? other : this;
     }
 
-    /** The grant as logs may show it: without the seal, which opens the fence. @return its public parts */
+    /** {@return a description that omits the seal and is safe to log} */
     @Override
     public String toString() {
         return "Grant[resource=" + resource + ", token=" + Token.describe(token) + ", clientId=" + clientId + ", ttlMs="

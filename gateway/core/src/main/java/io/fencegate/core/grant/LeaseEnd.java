@@ -1,12 +1,8 @@
 package io.fencegate.core.grant;
 
-/**
- * How a lease ended for its holder. The codes are those of the wire and of the snapshots and never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** How a lease ended. The numeric codes are stable across releases. */
 public enum LeaseEnd {
-    /** It is not known: too long ago, or it never was the caller's. */
+    /** The lease ended too long ago, or was never the caller's. */
     UNKNOWN(0),
     /** It expired. */
     EXPIRED(1),
@@ -23,20 +19,16 @@ public enum LeaseEnd {
         this.code = code;
     }
 
-    /**
-     * The number that stands for this end on the wire and in snapshots.
-     *
-     * @return the code, from 0
-     */
+    /** {@return the numeric code used on the wire} */
     public int code() {
         return code;
     }
 
     /**
-     * The end of a code.
+     * Looks up a constant by its code.
      *
-     * @param code as read from wire or snapshot
-     * @return the end, or null where no end has this code
+     * @param code the encoded value
+     * @return the constant, or null if the code is unknown
      */
     public static LeaseEnd ofCode(final int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

@@ -1,14 +1,10 @@
 package io.fencegate.core.grant;
 
-/**
- * What happened to a lease. The codes are those of the wire and never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** The type of a lease event. The numeric codes are stable across releases. */
 public enum LeaseEventKind {
-    /** It began: a client holds it under a new token. */
+    /** The lease was granted with a new token. */
     GRANTED(1),
-    /** Its end was moved to later. */
+    /** The lease was extended. */
     RENEWED(2),
     /** Its holder released it. */
     RELEASED(3),
@@ -25,20 +21,16 @@ public enum LeaseEventKind {
         this.code = code;
     }
 
-    /**
-     * The number that stands for this kind on the wire.
-     *
-     * @return the code, from 1
-     */
+    /** {@return the numeric code used on the wire} */
     public int code() {
         return code;
     }
 
     /**
-     * The kind of a code.
+     * Looks up a constant by its code.
      *
-     * @param code as read from the wire
-     * @return the kind, or null where no kind has this code
+     * @param code the encoded value
+     * @return the constant, or null if the code is unknown
      */
     public static LeaseEventKind ofCode(final int code) {
         return code >= 1 && code <= KINDS.length ? KINDS[code - 1] : null;

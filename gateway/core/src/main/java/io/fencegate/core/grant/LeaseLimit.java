@@ -5,28 +5,23 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/**
- * What the sequencer has a limit for. All of them are at least 1. The codes are those of the wire, of snapshots and of
- * counters, and never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** A configurable limit of the sequencer. Every limit is at least 1. The numeric codes are stable across releases. */
 public enum LeaseLimit {
     /** Live leases. */
     LEASES(1, "leases", 10_000_000),
-    /** Waits for one resource, at most as many as in all. */
+    /** Waiters for one resource; at most {@link #WAITERS}. */
     WAITERS_PER_RESOURCE(2, "waitersPerResource", 10_000_000),
-    /** Waits in all queues. */
+    /** Waiters for all resources. */
     WAITERS(3, "waiters", 10_000_000),
-    /** Clients remembered. */
+    /** Clients that the sequencer tracks. */
     CLIENTS(4, "clients", 10_000_000),
-    /** Watches that stand; each event is shown to all of them. */
+    /** Active watches. */
     WATCHES(5, "watches", 10_000),
-    /** Watches that stand in one cluster session, at most as many as in all. */
+    /** Active watches in one cluster session; at most {@link #WATCHES}. */
     WATCHES_PER_SESSION(8, "watchesPerSession", 10_000),
-    /** Latest answers remembered of one client. */
+    /** Responses cached per client to deduplicate retries. */
     ANSWERS_PER_CLIENT(6, "answersPerClient", 10_000_000),
-    /** How long a silent client is remembered, in milliseconds of log time. */
+    /** How long an idle client is tracked, in milliseconds of log time. */
     ANSWERS_KEPT_MS(7, "answersKeptMs", 86_400_000);
 
     private final int code;
@@ -39,26 +34,26 @@ public enum LeaseLimit {
         this.max = max;
     }
 
-    /** The number that stands for it. @return from 1, without gaps */
+    /** {@return the numeric code used on the wire} */
     public int code() {
         return code;
     }
 
-    /** The name by which people know it. @return in lowerCamelCase */
+    /** {@return the display name, in lower camel case} */
     public String label() {
         return label;
     }
 
-    /** The highest value that it may have. @return at least 1 */
+    /** {@return the highest allowed value} */
     public long max() {
         return max;
     }
 
     /**
-     * The limit of a code.
+     * Looks up a constant by its code.
      *
-     * @param code as read from a message or a key
-     * @return null where none has this code
+     * @param code the encoded value
+     * @return the constant, or null if the code is unknown
      */
     public static LeaseLimit ofCode(final int code) {
         for (final LeaseLimit limit : values()) {
@@ -70,10 +65,10 @@ public enum LeaseLimit {
     }
 
     /**
-     * One value for each limit.
+     * Collects a value for each limit.
      *
-     * @param values of them
-     * @return not to be changed; in the order of the limits
+     * @param values supplies the value of each limit
+     * @return an unmodifiable map in declaration order
      */
     public static Map<LeaseLimit, Long> all(final ToLongFunction<LeaseLimit> values) {
         final Map<LeaseLimit, Long> all = new EnumMap<>(LeaseLimit.class);
@@ -84,10 +79,10 @@ public enum LeaseLimit {
     }
 
     /**
-     * What is wrong with a set of values.
+     * Validates a set of limits.
      *
-     * @param values one for each limit
-     * @return the first that is out of range, or more than its whole, with name and value; null if they may be
+     * @param values supplies the value of each limit
+     * @return a message describing the first invalid value, or null if all are valid
      */
     public static String flaw(final ToLongFunction<LeaseLimit> values) {
         for (final LeaseLimit limit : values()) {

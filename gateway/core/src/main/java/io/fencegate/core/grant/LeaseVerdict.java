@@ -1,17 +1,12 @@
 package io.fencegate.core.grant;
 
-/**
- * The sequencer's answer to a command: one value per rule. The codes are those of the wire and of the snapshots and
- * never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** The result of a sequencer command. The numeric codes are stable across releases. */
 public enum LeaseVerdict {
-    /** The lease is the caller's. */
+    /** The lease was granted to the caller. */
     GRANTED(1),
-    /** Somebody else holds the lease; the caller stands in the queue. */
+    /** Another client holds the lease, and the caller is queued. */
     QUEUED(2),
-    /** The lease was prolonged. */
+    /** The lease was renewed. */
     RENEWED(3),
     /** The lease was ended by its holder. */
     RELEASED(4),
@@ -19,21 +14,21 @@ public enum LeaseVerdict {
     REVOKED(5),
     /** The wait was ended by its client. */
     CANCELLED(6),
-    /** The term offset was raised: the next token is above the one that was proven or told. */
+    /** The token floor was raised above the given token. */
     FLOOR_RAISED(7),
-    /** The next token was above the one that was proven or told already: nothing was changed. */
+    /** The next token was already above the given one; nothing changed. */
     FLOOR_KEPT(8),
-    /** Somebody else holds the lease, and the caller does not wait. */
+    /** Another client holds the lease, and the caller did not ask to wait. */
     DENIED(10),
-    /** The wait ended before the lease came free. */
+    /** The wait timed out before the lease became free. */
     WAIT_TIMED_OUT(11),
-    /** The lease ended before: it expired, was released, or belongs to somebody else now. */
+    /** The lease is not held: it expired or was released or revoked. */
     LEASE_LOST(12),
-    /** The wait was cancelled before the lease came free: the answer of its acquire from then on. */
+    /** The acquire was cancelled before the lease became free. */
     WAIT_CANCELLED(13),
-    /** There is no such wait: it never was, was answered, or ended. */
+    /** There is no matching wait to cancel. */
     NOT_WAITING(14),
-    /** The bytes are no command: unknown schema, template or version, bad length, a floor that is no token. */
+    /** The command has an unknown schema, template or version, a bad length, or an invalid token floor. */
     MALFORMED(20),
     /** The name is not UTF-8 of 1 to 128 bytes without control characters. */
     BAD_NAME(21),
@@ -41,51 +36,51 @@ public enum LeaseVerdict {
     TTL_OUT_OF_RANGE(22),
     /** The wait is negative or longer than 24 h. */
     WAIT_OUT_OF_RANGE(23),
-    /** The same requestId came before with other content. */
+    /** The request ID was already used for a different command. */
     REQUEST_MISMATCH(24),
     /** No token is left in this term or in all terms. */
     TOKENS_EXHAUSTED(25),
-    /** As many leases live as may. */
+    /** The limit on live leases is reached. */
     TOO_MANY_LEASES(26),
-    /** As many clients wait for this resource as may. */
+    /** The limit on waiters for this resource is reached. */
     TOO_MANY_WAITERS_FOR_RESOURCE(27),
-    /** As many clients wait in all as may. */
+    /** The limit on waiters for all resources is reached. */
     TOO_MANY_WAITERS(28),
-    /** As many clients are remembered as may. */
+    /** The limit on tracked clients is reached. */
     TOO_MANY_CLIENTS(29),
-    /** The request is older than what is remembered of its client: its answer is forgotten, and it is not run again. */
+    /** The request is older than the client's cached responses, and is not run again. */
     REQUEST_TOO_OLD(30),
-    /** As many watches stand as may, in all or in this session. */
+    /** The limit on watches is reached, in total or for this session. */
     TOO_MANY_WATCHES(31),
-    /** The proof does not show that a gateway opened this grant; without a key none does. */
+    /** The gateway's proof is invalid, or there is no key to verify it. */
     BAD_SEAL(32),
-    /** The change of a key bears no MAC by the newest live key: whoever sent it does not have that key. */
+    /** The key change is not signed with the newest live key. */
     BAD_KEY_SEAL(40),
-    /** The live keys are not those any more that the change was meant for. */
+    /** The keys have changed since the given revision. */
     KEYS_CHANGED(41),
-    /** The key that should be added is live. */
+    /** The key to add is already live. */
     KEY_LIVE(42),
-    /** The key that should be retired is not live. */
+    /** The key to retire is not live. */
     KEY_NOT_LIVE(43),
-    /** As many keys are live as may: one has to be retired before another is added. */
+    /** The limit on live keys is reached; retire one first. */
     TOO_MANY_KEYS(44),
-    /** The key that should be retired is the only one: grants would bear no seals any more. */
+    /** The only live key cannot be retired. */
     LAST_KEY(45),
-    /** The cluster has not put into its log yet by which limits it decides: asking again, a little later, helps. */
+    /** The cluster has not yet logged its bootstrap configuration; retry shortly. */
     NOT_FOUNDED(46),
-    /** The caller's principal may not do this, or the clientId is another principal's. */
+    /** The principal lacks the right, or the client ID belongs to another principal. */
     NOT_ALLOWED(50),
-    /** The rules are not those that the caller knows: somebody changed them meanwhile. */
+    /** The access rules have changed since the given revision. */
     ACCESS_CHANGED(51),
-    /** As many rules stand as may. */
+    /** The limit on access rules is reached. */
     TOO_MANY_RULES(52),
-    /** What should be a rule is none. */
+    /** The access rule is invalid. */
     BAD_RULE(53),
-    /** No operator would be left, and nobody could change the rules any more. */
+    /** The change would leave no operator. */
     LAST_OPERATOR(54),
-    /** The limits are not those that the caller knows: somebody changed them meanwhile. */
+    /** The limits have changed since the given revision. */
     LIMITS_CHANGED(55),
-    /** A limit is below 1 or above its highest value, or a part may have more than the whole. */
+    /** A limit is out of range or exceeds the corresponding total. */
     LIMIT_OUT_OF_RANGE(56);
 
     private static final LeaseVerdict[] BY_CODE = new LeaseVerdict[64];
@@ -105,25 +100,21 @@ public enum LeaseVerdict {
         this.code = code;
     }
 
-    /**
-     * The number that stands for this verdict on the wire and in snapshots.
-     *
-     * @return the code, 1 to 63
-     */
+    /** {@return the numeric code used on the wire} */
     public int code() {
         return code;
     }
 
-    /** Whether the command was not done, or the wait ended without a grant. @return false for the answers of success */
+    /** {@return whether the command was refused or the wait ended without a grant} */
     public boolean isRefusal() {
         return code >= DENIED.code;
     }
 
     /**
-     * The verdict of a code.
+     * Looks up a constant by its code.
      *
-     * @param code as read from wire or snapshot
-     * @return the verdict, or null where no verdict has this code
+     * @param code the encoded value
+     * @return the constant, or null if the code is unknown
      */
     public static LeaseVerdict ofCode(final int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

@@ -5,10 +5,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.checksum.Crc32c;
 
 /**
- * The checksums that client and gateway compare: CRC32C of a payload, and the running CRC over the payload CRCs of one
- * token's records.
+ * Internal: computes the CRC32C of a payload, and the running CRC over one token's records.
  *
- * <p>Does not allocate after construction. One thread.
+ * <p>Not thread-safe. Does not allocate after construction.
  */
 public final class PayloadCrc {
     private static final int POLYNOMIAL_REVERSED = 0x82F63B78;
@@ -25,6 +24,9 @@ public final class PayloadCrc {
     }
 
     private final CRC32C ofArrays = new CRC32C();
+
+    /** Creates a calculator for use by one thread. */
+    public PayloadCrc() {}
 
     /**
      * CRC32C of a payload, on or off the heap.

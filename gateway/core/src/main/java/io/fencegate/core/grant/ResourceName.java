@@ -4,16 +4,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The name of a resource: well-formed UTF-8 of 1 to 128 bytes without control characters (U+0000 to U+001F, U+007F to
- * U+009F). Two names are one if, and only if, their bytes are: nothing is folded or normalised.
+ * Validates and encodes resource names. A name is 1 to 128 bytes of well-formed UTF-8 without control characters
+ * (U+0000 to U+001F, U+007F to U+009F). Names are compared byte for byte, without case folding or normalization.
  *
- * <p>Pure functions; any thread.
+ * <p>Stateless and thread-safe.
  */
 public final class ResourceName {
     /** Longest name, in bytes. */
     public static final int LENGTH_MAX = 128;
 
-    /** The rule as a message states it. */
+    /** The naming rule, for error messages. */
     public static final String RULE = "a resource name must be 1 to 128 bytes of UTF-8 without control characters";
 
     private static final int INVALID = -1;
@@ -23,12 +23,12 @@ public final class ResourceName {
     private ResourceName() {}
 
     /**
-     * Whether bytes are a name. Does not allocate.
+     * Checks an encoded name without allocating.
      *
-     * @param buffer holding the name
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return false if it is too short, too long, not UTF-8, or has a control character
+     * @param buffer the buffer containing the name
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return whether the name is valid
      */
     public static boolean isValid(final DirectBuffer buffer, final int offset, final int length) {
         if (length < 1 || length > LENGTH_MAX) {
@@ -51,10 +51,10 @@ public final class ResourceName {
     }
 
     /**
-     * Whether a text is a name. Does not allocate.
+     * Checks a name without allocating.
      *
-     * @param name any text, or null
-     * @return false if it is too short, too long, has half a surrogate pair or a control character
+     * @param name any string, or null
+     * @return whether the name is valid
      */
     public static boolean isValid(final String name) {
         if (name == null || name.isEmpty() || name.length() > LENGTH_MAX) {
@@ -74,13 +74,13 @@ public final class ResourceName {
     }
 
     /**
-     * Writes a name as bytes.
+     * Encodes a name as UTF-8.
      *
-     * @param name a valid name
-     * @param buffer that takes up to {@link #LENGTH_MAX} bytes
-     * @param offset of the first
-     * @return their count
-     * @throws IllegalArgumentException if it is no name
+     * @param name the name
+     * @param buffer the destination, with space for up to {@link #LENGTH_MAX} bytes
+     * @param offset the offset of the first byte
+     * @return the number of bytes written
+     * @throws IllegalArgumentException if the name is invalid
      */
     public static int encode(final String name, final MutableDirectBuffer buffer, final int offset) {
         if (!isValid(name)) {
@@ -90,13 +90,13 @@ public final class ResourceName {
     }
 
     /**
-     * Reads a name from its bytes.
+     * Decodes a name from UTF-8.
      *
-     * @param buffer holding the name
-     * @param offset of its first byte
-     * @param length in bytes
+     * @param buffer the buffer containing the name
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
      * @return the name
-     * @throws IllegalArgumentException if it is no name
+     * @throws IllegalArgumentException if the name is invalid
      */
     public static String decode(final DirectBuffer buffer, final int offset, final int length) {
         if (!isValid(buffer, offset, length)) {

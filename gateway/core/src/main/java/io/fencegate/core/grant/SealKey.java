@@ -6,10 +6,10 @@ import org.bouncycastle.crypto.macs.SipHash;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * The 128-bit secret that sequencer and gateways share. It is shown to nobody: neither its text form nor an error names
- * a digit of it.
+ * The 128-bit secret shared by the sequencer and the gateways. It never appears in {@code toString()} or in an
+ * exception.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  */
 public final class SealKey {
     /** Length of a key, in bytes. */
@@ -33,22 +33,22 @@ public final class SealKey {
     /** First byte of the MAC of a change of keys: who may change them has the newest one. */
     static final byte DOMAIN_CHANGE = 4;
 
-    /** Where a process finds its keys; it may look there again. */
+    /** Internal: a reloadable source of a server's keys. */
     @FunctionalInterface
     public interface Source {
         /**
-         * Reads the keys as they are now.
+         * Reads the current keys.
          *
-         * @return the newest last; empty if there are none
-         * @throws RuntimeException with one line for people if they can not be had now
+         * @return the keys, newest last; possibly empty
+         * @throws RuntimeException with a one-line message if the keys cannot be read
          */
         List<SealKey> read();
 
         /**
-         * Keys that never change.
+         * Creates a source of fixed keys.
          *
-         * @param keys the newest last
-         * @return a source of always the same
+         * @param keys the keys, newest last
+         * @return the source
          */
         static Source of(final SealKey... keys) {
             final List<SealKey> copy = List.of(keys);
@@ -56,11 +56,11 @@ public final class SealKey {
         }
     }
 
-    /** What an operator wants done with a key of the sequencer. The codes are those of the wire and of snapshots. */
+    /** A change to the sequencer's live keys. The numeric codes are stable across releases. */
     public enum Action {
-        /** It is live from then on, and seals. */
+        /** Makes the key live and uses it for new seals. */
         ADD((byte) 1),
-        /** It is not live any more. */
+        /** Removes the key from the live keys. */
         RETIRE((byte) 2);
 
         private final byte code;
@@ -69,16 +69,16 @@ public final class SealKey {
             this.code = code;
         }
 
-        /** The number on the wire, in snapshots, and under the MAC. @return the code, from 1 */
+        /** {@return the numeric code used on the wire} */
         public byte code() {
             return code;
         }
 
         /**
-         * The action of a code.
+         * Looks up a constant by its code.
          *
-         * @param code as read
-         * @return the action, or null where none has this code
+         * @param code the encoded value
+         * @return the constant, or null if the code is unknown
          */
         public static Action ofCode(final int code) {
             for (final Action action : values()) {
@@ -101,11 +101,11 @@ public final class SealKey {
     }
 
     /**
-     * Reads a key from its text form.
+     * Parses a key.
      *
-     * @param hex 32 hexadecimal digits, white space around them is ignored
+     * @param hex 32 hexadecimal digits; surrounding white space is ignored
      * @return the key
-     * @throws IllegalArgumentException if it is no key, or has no bit set
+     * @throws IllegalArgumentException if the text is malformed or the key is all zeros
      */
     public static SealKey parse(final String hex) {
         final String digits = hex.strip();
@@ -124,11 +124,7 @@ public final class SealKey {
         return new SealKey(bytes);
     }
 
-    /**
-     * Names this key without betraying it: the same for equal keys, and another for (almost) every other.
-     *
-     * @return a MAC over nothing, in a domain of its own
-     */
+    /** {@return a 64-bit value that identifies this key without revealing it} */
     public long fingerprint() {
         return fingerprint;
     }
@@ -139,7 +135,7 @@ public final class SealKey {
         return mac;
     }
 
-    /** The key as logs may show it. @return its fingerprint */
+    /** {@return a description that shows only the fingerprint and is safe to log} */
     @Override
     public String toString() {
         return "SealKey[fingerprint=" + HexFormat.of().toHexDigits(fingerprint) + "]";

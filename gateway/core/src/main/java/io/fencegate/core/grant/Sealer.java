@@ -5,7 +5,8 @@ import org.agrona.DirectBuffer;
 import org.bouncycastle.crypto.macs.SipHash;
 
 /**
- * Seals grants and verifies seals: SipHash-2-4 over a domain, the token, the clientId and the resource's name.
+ * Computes and verifies the SipHash-2-4 MACs of grants, proofs and key changes. A client needs it only to sign a key
+ * change with {@link #change}. The MAC inputs are:
  *
  * <pre>
  *    0        1               9               17                  17 + n
@@ -17,11 +18,10 @@ import org.bouncycastle.crypto.macs.SipHash;
  *   +--------+---------------+---------------+--------+
  * </pre>
  *
- * <p>Several keys may be live, so that a key can be replaced while grants sealed with an older one are about: the first
- * one seals, and all verify. Without a key every seal is 0, and every seal verifies.
+ * <p>Several keys can be live during a rotation: the first signs, and all verify. Without a key every seal is 0 and
+ * every seal verifies.
  *
- * <p>Does not allocate but where its keys are replaced. One thread; {@link #rekey} may be called by any other, and takes
- * effect with the next call.
+ * <p>Not thread-safe, except that any thread may call {@link #rekey}. After construction only that method allocates.
  */
 public final class Sealer {
     private static final int TOKEN_OFFSET = 1;
@@ -37,41 +37,45 @@ public final class Sealer {
         macs = macs(keys);
     }
 
-    /** A sealer without a key: it trusts its clients. @return a new one */
+    /**
+     * Creates a sealer without a key, which accepts every seal.
+     *
+     * @return a new sealer
+     */
     public static Sealer none() {
         return new Sealer(List.of());
     }
 
     /**
-     * A sealer with given live keys.
+     * Creates a sealer.
      *
-     * @param keys the first one seals, all verify
-     * @return a new one
+     * @param keys the live keys; the first signs, and all verify
+     * @return a new sealer
      */
     public static Sealer of(final SealKey... keys) {
         return new Sealer(List.of(keys));
     }
 
     /**
-     * A sealer with the live keys of a list.
+     * Creates a sealer from a list of keys.
      *
-     * @param keys the first one seals, all verify
-     * @return a new one
+     * @param keys the live keys; the first signs, and all verify
+     * @return a new sealer
      */
     public static Sealer of(final List<SealKey> keys) {
         return new Sealer(keys);
     }
 
     /**
-     * Replaces the keys.
+     * Replaces the keys from the next call on. With an empty list, every seal verifies.
      *
-     * @param keys the first one seals, all verify; none: every seal verifies
+     * @param keys the live keys; the first signs, and all verify
      */
     public void rekey(final List<SealKey> keys) {
         macs = macs(keys);
     }
 
-    /** Whether there is a key. @return false if every seal verifies */
+    /** {@return whether there is a key} */
     public boolean hasKey() {
         return macs.length > 0;
     }
@@ -79,12 +83,12 @@ public final class Sealer {
     /**
      * Seals a grant with the first key.
      *
-     * @param token of the grant
-     * @param clientId of the grant
-     * @param name buffer holding the resource's name
-     * @param offset of the name
-     * @param length of the name in bytes, 1 to 128
-     * @return the seal, 0 without a key
+     * @param token the fencing token
+     * @param clientId the holder's client ID
+     * @param name the buffer containing the resource name
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return the seal, or 0 without a key
      */
     public long seal(
             final long token, final long clientId, final DirectBuffer name, final int offset, final int length) {
@@ -92,14 +96,14 @@ public final class Sealer {
     }
 
     /**
-     * Proves that a grant was opened, with the first key.
+     * Computes the proof that a grant was opened, with the first key.
      *
-     * @param token of the grant
-     * @param clientId of the grant
-     * @param name buffer holding the resource's name
-     * @param offset of the name
-     * @param length of the name in bytes, 1 to 128
-     * @return the proof, 0 without a key
+     * @param token the fencing token
+     * @param clientId the holder's client ID
+     * @param name the buffer containing the resource name
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return the proof, or 0 without a key
      */
     public long proof(
             final long token, final long clientId, final DirectBuffer name, final int offset, final int length) {
@@ -107,15 +111,15 @@ public final class Sealer {
     }
 
     /**
-     * Whether a live key made this seal for this grant.
+     * Verifies a grant's seal.
      *
-     * @param seal of the grant
-     * @param token of the grant
-     * @param clientId of the grant
-     * @param name buffer holding the resource's name
-     * @param offset of the name
-     * @param length of the name in bytes, 1 to 128
-     * @return true also where there is no key
+     * @param seal the seal
+     * @param token the fencing token
+     * @param clientId the holder's client ID
+     * @param name the buffer containing the resource name
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return true if a live key produced it, or there is no key
      */
     public boolean verifies(
             final long seal,
@@ -134,15 +138,15 @@ public final class Sealer {
     }
 
     /**
-     * Whether a live key made this proof for this grant: then a gateway with that key has opened it.
+     * Verifies a gateway's proof.
      *
-     * @param proof of a gateway
-     * @param token of the grant
-     * @param clientId of the grant
-     * @param name buffer holding the resource's name
-     * @param offset of the name
-     * @param length of the name in bytes, 1 to 128
-     * @return false also where there is no key: then nothing is proven
+     * @param proof the proof
+     * @param token the fencing token
+     * @param clientId the holder's client ID
+     * @param name the buffer containing the resource name
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return true if a live key produced it; false without a key
      */
     public boolean proves(
             final long proof,
@@ -161,12 +165,12 @@ public final class Sealer {
     }
 
     /**
-     * MACs a change of the sequencer's keys with the first key.
+     * Signs a key change with the first key.
      *
-     * @param action what is to be done with the key
-     * @param fingerprint of the key
-     * @param revision of the keys that the change is meant for
-     * @return the MAC, 0 without a key
+     * @param action whether to add or retire the key
+     * @param fingerprint the key's fingerprint
+     * @param revision the key revision that the change applies to
+     * @return the MAC, or 0 without a key
      */
     public long change(final SealKey.Action action, final long fingerprint, final long revision) {
         final SipHash[] live = macs;
@@ -174,13 +178,13 @@ public final class Sealer {
     }
 
     /**
-     * Whether the first key made this MAC for this change of keys.
+     * Verifies a key change.
      *
-     * @param mac of the change
-     * @param action what is to be done with the key
-     * @param fingerprint of the key
-     * @param revision of the keys that the change is meant for
-     * @return false also where there is no key
+     * @param mac the change's MAC
+     * @param action whether to add or retire the key
+     * @param fingerprint the key's fingerprint
+     * @param revision the key revision that the change applies to
+     * @return true if the first key produced it; false without a key
      */
     public boolean verifiesChange(
             final long mac, final SealKey.Action action, final long fingerprint, final long revision) {

@@ -5,7 +5,8 @@ import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A grant as one line of printable text without spaces, to be passed to another process of the same holder:
+ * Converts a grant to and from a ticket: one line of printable text without spaces, for another process of the same
+ * holder.
  *
  * <pre>
  *   fg1.orders/shard-7.1099511627777.00000000000000ff.30000.0123456789abcdef.f0e1d2c3
@@ -15,10 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  *           other bytes)
  * </pre>
  *
- * A grant has exactly one ticket: a text that {@link #parse} takes is what {@link #format} gives for its grant, so what
- * was cut or altered is noticed. The check value protects against accidents; the seal protects against forgery.
+ * <p>Each grant has exactly one ticket. The checksum detects accidental changes, and the seal prevents forgery. Anyone
+ * with the ticket can use the grant, so keep it out of logs.
  *
- * <p>Pure functions; any thread.
+ * <p>Stateless and thread-safe.
  */
 public final class Ticket {
     private static final String PREFIX = "fg1";
@@ -31,10 +32,10 @@ public final class Ticket {
     private Ticket() {}
 
     /**
-     * Prints a grant.
+     * Formats a grant.
      *
-     * @param grant to print
-     * @return its ticket
+     * @param grant the lease's grant
+     * @return the ticket
      */
     public static String format(final Grant grant) {
         final StringBuilder text = new StringBuilder(PREFIX).append('.');
@@ -48,11 +49,11 @@ public final class Ticket {
     }
 
     /**
-     * Reads a ticket.
+     * Parses a ticket.
      *
-     * @param ticket as printed; white space around it is ignored
-     * @return its grant
-     * @throws TicketException if it is no ticket, is of another version, or was cut or altered
+     * @param ticket the ticket; surrounding white space is ignored
+     * @return the grant
+     * @throws TicketException if the ticket is missing, malformed, altered or of an unsupported version
      */
     public static Grant parse(final String ticket) {
         if (ticket == null || ticket.isBlank()) {

@@ -1,8 +1,8 @@
 package io.fencegate.core.grant;
 
 /**
- * A fencing token: {@code term (23 bits) | serial (40 bits)} in a positive long, compared as a plain signed number. The
- * shape is that of ZooKeeper's zxid (epoch and counter in one number).
+ * Builds and inspects fencing tokens. A token is a positive {@code long} with a 23-bit term and a 40-bit serial, like
+ * ZooKeeper's zxid. Compare tokens as ordinary numbers.
  *
  * <pre>
  *   63 62                    40 39                                     0
@@ -11,7 +11,7 @@ package io.fencegate.core.grant;
  *  +--+------------------------+----------------------------------------+
  * </pre>
  *
- * <p>Pure functions; any thread.
+ * <p>Stateless and thread-safe.
  */
 public final class Token {
     /** Bits of the serial. */
@@ -29,10 +29,10 @@ public final class Token {
     private Token() {}
 
     /**
-     * Puts a token together.
+     * Builds a token.
      *
-     * @param term 0 to {@link #TERM_MAX}
-     * @param serial 1 to {@link #SERIAL_MAX}
+     * @param term the term, 0 to {@link #TERM_MAX}
+     * @param serial the serial, 1 to {@link #SERIAL_MAX}
      * @return the token
      * @throws IllegalArgumentException if a part is out of range
      */
@@ -64,19 +64,19 @@ public final class Token {
     }
 
     /**
-     * Whether a number can be a token: positive, and its serial is not 0.
+     * Checks whether a number is a well-formed token.
      *
      * @param token any number
-     * @return true if a sequencer could have issued it
+     * @return true if it is positive and its serial is not 0
      */
     public static boolean isValid(final long token) {
         return token > 0 && serial(token) != 0;
     }
 
     /**
-     * The token as people read it.
+     * Formats a token for display.
      *
-     * @param token a valid token
+     * @param token the fencing token
      * @return {@code decimal (term/serial)}
      */
     public static String describe(final long token) {

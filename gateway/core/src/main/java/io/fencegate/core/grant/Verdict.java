@@ -1,57 +1,52 @@
 package io.fencegate.core.grant;
 
-/**
- * The gateway's answer to a request: one value per rule. The codes are those of the wire and of the journal and never
- * change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** The result of a gateway request. The numeric codes are stable across releases. */
 public enum Verdict {
     /** The write was appended to the journal. */
     ACCEPTED(1),
-    /** The write was accepted before; nothing was written; a success. */
+    /** The write was already accepted and was not written again. This is a success. */
     DUPLICATE(2),
-    /** The fence stands at the caller's token, on disk, and the caller's session owns the resource. */
+    /** The caller's token is the fence, synced to disk, and its session owns the resource. */
     OPENED(3),
-    /** A read found its record, or a replay has told all of its records. */
+    /** A read found its record, or a replay delivered all of its records. */
     FOUND(4),
-    /** The bytes are no request: unknown schema, template or version, bad length, token or sequence not positive. */
+    /** The request has an unknown schema, template or version, or an invalid length, token or sequence. */
     MALFORMED(10),
     /** The gateway is still recovering its journal. */
     RECOVERING(11),
-    /** The session has as many unanswered requests as it may, or the journal cannot be opened for a replay now. */
+    /** The session has too many pending requests, or the journal cannot be opened for a replay now. */
     OVERLOADED(12),
-    /** The gateway has as many sessions, or replays, as it may. */
+    /** The gateway's limit on sessions or replays is reached. */
     SESSION_LIMIT(13),
     /** The seal does not belong to this token, client and resource. */
     BAD_SEAL(20),
-    /** A higher token has been seen for this resource. */
+    /** The token is below the resource's fence or the gateway's token floor. */
     STALE_TOKEN(21),
     /** The token is the fence, but this client or this session does not own it. */
     NOT_OWNER(22),
-    /** The fence table has no room for another resource. */
+    /** The fence table is full. */
     TABLE_FULL(23),
     /** The journal has no space left. */
     STORAGE_FULL(24),
-    /** The handle was never given. */
+    /** The gateway does not know the resource or handle. */
     UNKNOWN_RESOURCE(25),
-    /** The token was not opened, or its open is not answered yet. */
+    /** The token has not been opened, or its open has not completed. */
     NOT_OPEN(26),
-    /** The last accepted sequence came again with another payload. */
+    /** The last accepted sequence was sent again with a different payload. */
     PAYLOAD_MISMATCH(27),
     /** A sequence before this one is missing. */
     SEQUENCE_GAP(28),
-    /** The payload is longer than the gateway takes. */
+    /** The payload exceeds the gateway's limit. */
     TOO_LARGE(29),
     /** The payload does not match its CRC, or the journal is damaged where a replay reads. */
     CORRUPT_PAYLOAD(30),
     /** No record was ever accepted for this resource. */
     NO_RECORD(31),
-    /** The record, or one that a replay was to tell, was removed by retention. */
+    /** Retention has removed a requested record. */
     TRIMMED(32),
-    /** The gateway lets nobody in who does not log in. */
+    /** The gateway requires a login. */
     LOGIN_REQUIRED(33),
-    /** No principal of that name has that secret, or this is no login. Which of them is not told. */
+    /** Authentication failed: the name, secret or login message is wrong. */
     WRONG_CREDENTIALS(34),
     /** The name does not begin with the prefix that the principal is limited to. */
     NOT_ALLOWED(35);
@@ -73,11 +68,7 @@ public enum Verdict {
         this.code = code;
     }
 
-    /**
-     * The number that stands for this verdict on the wire and in the journal.
-     *
-     * @return the code, 1 to 63
-     */
+    /** {@return the numeric code used on the wire} */
     public int code() {
         return code;
     }
@@ -101,10 +92,10 @@ public enum Verdict {
     }
 
     /**
-     * The verdict of a code.
+     * Looks up a constant by its code.
      *
-     * @param code as read from wire or journal
-     * @return the verdict, or null where no verdict has this code
+     * @param code the encoded value
+     * @return the constant, or null if the code is unknown
      */
     public static Verdict ofCode(final int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;

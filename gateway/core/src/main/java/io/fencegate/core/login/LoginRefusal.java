@@ -1,17 +1,12 @@
 package io.fencegate.core.login;
 
-/**
- * Why the sequencer does not let a client in. The codes are those of the login's messages and never change their
- * meaning.
- *
- * <p>Immutable; any thread.
- */
+/** Public API: why a login at the sequencer failed. The numeric codes are stable across releases. */
 public enum LoginRefusal {
-    /** No principal of that name has that secret. Which of the two is wrong is not told. */
+    /** The name or secret is wrong, or the server's signature was not accepted. */
     WRONG_CREDENTIALS(1),
-    /** The sequencer lets nobody in who does not log in. */
+    /** The sequencer requires a login. */
     LOGIN_REQUIRED(2),
-    /** As many sessions are open as may. */
+    /** The sequencer's session limit is reached. */
     SESSION_LIMIT(3);
 
     private final int code;
@@ -20,16 +15,16 @@ public enum LoginRefusal {
         this.code = code;
     }
 
-    /** The number that stands for it. @return from 1 */
+    /** {@return the numeric code used on the wire} */
     public int code() {
         return code;
     }
 
     /**
-     * The refusal of a code.
+     * Looks up a constant by its code.
      *
-     * @param code as read from a message
-     * @return the refusal, or null where none has this code
+     * @param code the encoded value
+     * @return the constant, or null if the code is unknown
      */
     public static LoginRefusal ofCode(final int code) {
         return switch (code) {

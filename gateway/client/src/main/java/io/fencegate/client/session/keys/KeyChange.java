@@ -3,13 +3,13 @@ package io.fencegate.client.session.keys;
 import io.fencegate.core.grant.SealKey.Action;
 
 /**
- * What an operator wants done with a key of the sequencer, and shows that it may.
+ * Public API: a signed request to add or retire a seal key.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param action what to do
- * @param fingerprint of the key
- * @param revision of the live keys that the change is meant for
- * @param mac of the change by the newest live key
+ * @param action whether to add or retire the key
+ * @param fingerprint the key's fingerprint
+ * @param revision the expected revision of the live keys
+ * @param mac the result of {@link io.fencegate.core.grant.Sealer#change} with the newest live key
  */
 public record KeyChange(Action action, long fingerprint, long revision, long mac) {}

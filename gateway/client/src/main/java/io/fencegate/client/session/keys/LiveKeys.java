@@ -3,16 +3,22 @@ package io.fencegate.client.session.keys;
 import java.util.List;
 
 /**
- * Which keys of the seals are live at the sequencer.
+ * Public API: the sequencer's live seal keys.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param revision count of the changes; 0: there never was a key
- * @param fingerprints of the live keys, the newest first: that one seals
- * @param retirementPosition of the latest retirement in the cluster's log; 0 if there was none
+ * @param revision the number of key changes; 0 if there has never been a key
+ * @param fingerprints the live keys, newest first; the newest seals grants
+ * @param retirementPosition the cluster log position of the latest retirement, or 0 if there is none
  */
 public record LiveKeys(long revision, List<Long> fingerprints, long retirementPosition) {
-    /** Freezes the list. */
+    /**
+     * Copies the fingerprints.
+     *
+     * @param revision the number of key changes; 0 if there has never been a key
+     * @param fingerprints the live keys, newest first; the newest seals grants
+     * @param retirementPosition the cluster log position of the latest retirement, or 0 if there is none
+     */
     public LiveKeys {
         fingerprints = List.copyOf(fingerprints);
     }

@@ -1,14 +1,14 @@
 package io.fencegate.client.session.lease;
 
 /**
- * A live lease as the sequencer lists it.
+ * Public API: one entry in a listing of live leases.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param resource that it is for
- * @param holder clientId of its holder
- * @param token of its grant
- * @param remainingMs what is left of it, in milliseconds of log time
- * @param waiters how many clients wait for it
+ * @param resource the resource name
+ * @param holder the holder's client ID
+ * @param token the fencing token
+ * @param remainingMs the time left on the lease, in milliseconds of log time
+ * @param waiters the number of waiting clients
  */
 public record HeldLease(String resource, long holder, long token, long remainingMs, int waiters) {}

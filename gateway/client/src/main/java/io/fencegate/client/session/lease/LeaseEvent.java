@@ -3,16 +3,16 @@ package io.fencegate.client.session.lease;
 import io.fencegate.core.grant.LeaseEventKind;
 
 /**
- * Something that happened to a lease, as a watch tells it.
+ * Public API: a change to a lease, reported by a watch.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param revision number of this event among the events of all leases; those of other names are not told
- * @param kind what happened
- * @param resource that the lease is for
- * @param holder clientId of its holder, or of the one that was
- * @param token of its grant
- * @param remainingMs what is left of it, in milliseconds of log time; 0 where it ended
+ * @param revision the event's number among all lease events; a watch on a prefix skips numbers
+ * @param kind the type of event
+ * @param resource the resource name
+ * @param holder the client ID of the current or former holder
+ * @param token the fencing token
+ * @param remainingMs the time left, in milliseconds of log time; 0 if the lease ended
  */
 public record LeaseEvent(
         long revision, LeaseEventKind kind, String resource, long holder, long token, long remainingMs) {}

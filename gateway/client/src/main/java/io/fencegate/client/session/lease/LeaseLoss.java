@@ -3,14 +3,14 @@ package io.fencegate.client.session.lease;
 import io.fencegate.core.grant.LeaseEnd;
 
 /**
- * A lease that its holder has lost, for good: the client never acquires it again by itself.
+ * Public API: describes a lost lease. The client never reacquires it automatically.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param resource that it was for
- * @param token of the lost grant
- * @param end how it ended
- * @param currentToken token of the resource's holder now; 0 if none, or if the holder's own client ended the lease
- * @param currentHolder clientId of the resource's holder now; 0 if none
+ * @param resource the resource name
+ * @param token the lost lease's token
+ * @param end how the lease ended
+ * @param currentToken the current holder's token; 0 if there is none, or if this client ended the lease
+ * @param currentHolder the current holder's client ID, or 0 if there is none
  */
 public record LeaseLoss(String resource, long token, LeaseEnd end, long currentToken, long currentHolder) {}

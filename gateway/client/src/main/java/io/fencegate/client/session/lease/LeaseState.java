@@ -1,19 +1,19 @@
 package io.fencegate.client.session.lease;
 
 /**
- * Who holds a resource, as the sequencer describes it.
+ * Public API: a resource's lease as the sequencer reported it.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param resource its name
- * @param holder clientId of the holder; 0 if nobody holds it
- * @param token of the holder's grant; 0 if nobody holds it
- * @param ttlMs the lease's time to live, in milliseconds of log time
- * @param remainingMs what is left of it, in milliseconds of log time
- * @param waiters how many clients wait for it
+ * @param resource the resource name
+ * @param holder the holder's client ID, or 0 if the resource is free
+ * @param token the holder's token, or 0 if the resource is free
+ * @param ttlMs the lease's TTL in milliseconds
+ * @param remainingMs the time left on the lease, in milliseconds of log time
+ * @param waiters the number of waiting clients
  */
 public record LeaseState(String resource, long holder, long token, long ttlMs, long remainingMs, int waiters) {
-    /** Whether somebody holds it. @return true if so */
+    /** {@return whether the resource was held} */
     public boolean isHeld() {
         return token != 0;
     }

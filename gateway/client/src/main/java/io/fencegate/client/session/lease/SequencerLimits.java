@@ -4,25 +4,30 @@ import io.fencegate.core.grant.LeaseLimit;
 import java.util.Map;
 
 /**
- * The limits of the sequencer's lease table: as they are, or as they shall be.
+ * Public API: the current or requested limits of the sequencer's lease table.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param revision how often they changed; of those that shall be, the revision that they are to replace
- * @param values one for each limit
+ * @param revision the number of changes so far; in a change request, the revision to replace
+ * @param values a value for every limit
  */
 public record SequencerLimits(long revision, Map<LeaseLimit, Long> values) {
-    /** Freezes the values. */
+    /**
+     * Copies the values.
+     *
+     * @param revision the number of changes so far; in a change request, the revision to replace
+     * @param values a value for every limit
+     */
     public SequencerLimits {
         values = LeaseLimit.all(values::get);
     }
 
     /**
-     * The same with another value.
+     * Changes one value.
      *
-     * @param limit which
-     * @param value that it shall have
-     * @return a copy, of the same revision
+     * @param limit the limit to change
+     * @param value the new value
+     * @return a copy with the same revision
      */
     public SequencerLimits with(final LeaseLimit limit, final long value) {
         return new SequencerLimits(revision, LeaseLimit.all(other -> other == limit ? value : values.get(other)));

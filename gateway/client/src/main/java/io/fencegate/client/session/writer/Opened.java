@@ -1,18 +1,18 @@
 package io.fencegate.client.session.writer;
 
 /**
- * What the gateway told when a writer opened its resource: the state that nobody else can change any more.
+ * Public API: a resource's state when a writer opened it. Earlier holders can no longer change it.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param handle the gateway's number of the resource
+ * @param handle the gateway's numeric ID for the resource
  * @param token the token that is now the fence
  * @param sequenceLast last accepted sequence under this token; 0 if none
  * @param runningCrc CRC32C over the payload CRCs of this token's records; 0 if none
- * @param lastToken token of the last accepted record; 0 if there is none
- * @param lastSequence sequence of the last accepted record; 0 if there is none
- * @param lastGeneration generation of the last accepted record; 0 if there is none
- * @param lastPosition position of the last accepted record; 0 if there is none
+ * @param lastToken the last accepted record's token, or 0 if there is no record
+ * @param lastSequence that record's sequence, or 0
+ * @param lastGeneration that record's generation, or 0
+ * @param lastPosition that record's journal position, or 0
  */
 public record Opened(
         int handle,

@@ -2,25 +2,21 @@ package io.fencegate.client.session.writer;
 
 import io.fencegate.core.grant.Verdict;
 
-/**
- * Why a writer has stopped. It never goes on by itself.
- *
- * <p>Immutable; any thread.
- */
+/** Public API: why a writer stopped. A stopped writer never resumes automatically. */
 public enum StopReason {
-    /** A newer grant fences it. It never writes again. */
+    /** A newer grant or the gateway's token floor fenced the writer. Permanent. */
     FENCED(false),
     /** Another client or another process with the same ticket owns the resource. */
     SUPERSEDED(true),
-    /** The gateway refuses to open the resource, for a reason that waiting does not mend. */
+    /** The gateway refused the open for a reason that waiting will not fix. */
     REFUSED(true),
-    /** The gateway has lost writes that it had acknowledged. It never writes again. */
+    /** The gateway lost acknowledged writes. Permanent. */
     ACKNOWLEDGED_WRITES_LOST(false),
-    /** Somebody else wrote with this ticket. It never writes again. */
+    /** Another writer used the same ticket. Permanent. */
     FOREIGN_WRITES(false),
-    /** The gateway has another journal than before, or an earlier generation of it. It never writes again. */
+    /** The gateway's journal was replaced or restored. Permanent. */
     GATEWAY_WENT_BACK(false),
-    /** Nothing could be settled for as long as its settings allow. */
+    /** The gateway did not respond within the configured timeout. */
     TIMED_OUT(true);
 
     private final boolean mayReopen;
@@ -38,7 +34,7 @@ public enum StopReason {
         };
     }
 
-    /** Whether the writer's owner may open it again. @return false if it is over for good */
+    /** {@return whether the writer can be reopened} */
     public boolean mayReopen() {
         return mayReopen;
     }

@@ -1,25 +1,19 @@
 package io.fencegate.client.session.writer;
 
 /**
- * What a writer does.
- *
- * <pre>
- *   OPENING --opened--> OPEN --session lost--> RESUMING --opened again, consistent--> OPEN
- *      \                  \                        \
- *       `------------------+------------------------+--> STOPPED --reopen, where its reason allows it--> RESUMING
- * </pre>
- *
- * <p>Immutable; any thread.
+ * Public API: the lifecycle state of a writer. It starts in {@link #OPENING}, then alternates between {@link #OPEN} and
+ * {@link #RESUMING} as sessions are lost and restored. Each of these can lead to {@link #STOPPED}, from which a reopen
+ * leads to {@link #RESUMING}.
  */
 public enum WriterState {
-    /** Its first open is not answered yet. */
+    /** The first open has not completed. */
     OPENING,
-    /** It writes. */
+    /** The writer accepts and sends writes. */
     OPEN,
-    /** Its session is lost or in question: it opens the resource again and keeps what it is offered. */
+    /** The writer is reopening the resource, and queues offered writes. */
     RESUMING,
-    /** It does not write, and does not go on by itself: see its {@link StopReason}. */
+    /** The writer has stopped; see its {@link StopReason}. */
     STOPPED,
-    /** Its owner has closed it. */
+    /** The writer is closed. */
     CLOSED
 }

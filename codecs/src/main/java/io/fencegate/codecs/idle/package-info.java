@@ -1,0 +1,2 @@
+/** Internal: idle strategies. */
+package io.fencegate.codecs.idle;

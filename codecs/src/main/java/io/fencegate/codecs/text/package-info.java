@@ -1,0 +1,2 @@
+/** Internal: text file decoding. */
+package io.fencegate.codecs.text;

@@ -1,0 +1,2 @@
+/** Internal: waking sleeping agents and media drivers. */
+package io.fencegate.codecs.wakeup;

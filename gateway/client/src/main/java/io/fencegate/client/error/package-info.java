@@ -1,0 +1,2 @@
+/** Public API: the client's unchecked exceptions. */
+package io.fencegate.client.error;

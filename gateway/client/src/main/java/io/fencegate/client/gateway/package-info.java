@@ -1,0 +1,2 @@
+/** Internal: the Aeron transport between a client and a gateway. */
+package io.fencegate.client.gateway;

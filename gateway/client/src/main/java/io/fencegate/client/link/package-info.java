@@ -1,0 +1,2 @@
+/** Internal: the media driver connection, call timing and thread checks. */
+package io.fencegate.client.link;

@@ -1,0 +1,2 @@
+/** Public API: credentials for the sequencer and the gateway. */
+package io.fencegate.client.login;

@@ -1,0 +1,2 @@
+/** Internal: the gateway's fence table and fencing rules. */
+package io.fencegate.core.fence;

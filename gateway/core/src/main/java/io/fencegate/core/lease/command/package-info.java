@@ -1,0 +1,2 @@
+/** Internal: the commands, responses and limits of the lease state machine. */
+package io.fencegate.core.lease.command;
