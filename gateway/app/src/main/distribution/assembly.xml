@@ -20,10 +20,6 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>WALKTHROUGH.md</source>
-            <fileMode>0644</fileMode>
-        </file>
-        <file>
             <source>src/main/distribution/README.md</source>
             <fileMode>0644</fileMode>
         </file>
@@ -45,17 +41,15 @@
     </files>
     <fileSets>
         <fileSet>
-            <!-- The manual, and the pages that it links to. -->
+            <!-- The manual and its examples. -->
             <directory>${root.directory}</directory>
             <outputDirectory>/</outputDirectory>
             <includes>
-                <include>docs/*.md</include>
-                <include>gateway/app/SESSION.md</include>
-                <include>gateway/app/WALKTHROUGH.md</include>
-                <include>gateway/client/README.md</include>
-                <include>gateway/core/ACCESS.md</include>
-                <include>journal/DAMAGE.md</include>
+                <include>docs/**</include>
             </includes>
+            <excludes>
+                <exclude>**/target/**</exclude>
+            </excludes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>

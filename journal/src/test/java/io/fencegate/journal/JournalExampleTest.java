@@ -15,7 +15,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of the README compiles, runs, and stands there as it runs here. */
+/** Runs the example of {@code docs/audit.md}, and checks that the page shows the same code. */
 class JournalExampleTest {
     private static final Path MODULE = Path.of(System.getProperty("root.directory"), "journal");
     private static final String BEGIN = "// example: begin";
@@ -58,19 +58,19 @@ class JournalExampleTest {
                         1024);
                 idleStrategy.idle(read);
             }
-            return reader.mark(); // from which another reader goes on: replay.after(mark)
+            return reader.mark(); // resume later with replay.after(mark)
         }
         // example: end
     }
 
     @Test
-    void theReadmeShowsWhatRuns() throws IOException {
+    void theManualShowsWhatRuns() throws IOException {
         final String test =
                 Files.readString(MODULE.resolve("src/test/java/io/fencegate/journal/JournalExampleTest.java"));
         final int begin = test.indexOf(BEGIN, test.indexOf("JournalMark follow("));
         final String example = plain(test.substring(begin + BEGIN.length(), test.indexOf(END, begin)));
         assertTrue(example.contains("Replay.of("));
-        assertTrue(plain(Files.readString(MODULE.resolve("README.md"))).contains(example), "README.md");
+        assertTrue(plain(Files.readString(MODULE.resolveSibling("docs/audit.md"))).contains(example), "docs/audit.md");
     }
 
     private static String plain(final String text) {

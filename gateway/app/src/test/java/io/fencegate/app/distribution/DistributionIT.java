@@ -11,6 +11,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +53,7 @@ class DistributionIT {
                 "tuning/profiles/server/jvm.args",
                 "LICENSE",
                 "README.md",
-                "WALKTHROUGH.md",
+                "docs/walkthrough.md",
                 "CHANGELOG.md",
                 "sample/three-nodes/fencegate.properties",
                 "systemd/fencegate-sequencer@.service")) {
@@ -61,6 +63,24 @@ class DistributionIT {
         for (final String command : List.of("acquire", "sequencer", "gateway", "audit")) {
             assertTrue(completion.contains(command), command);
         }
+    }
+
+    @Test
+    void theManualLinksOnlyToShippedFiles() throws IOException {
+        final Pattern relativeLink = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)[^)\\s]*\\)");
+        final List<Path> pages;
+        try (Stream<Path> files = Files.walk(home)) {
+            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+        }
+        int checked = 0;
+        for (final Path page : pages) {
+            final Matcher link = relativeLink.matcher(Files.readString(page));
+            while (link.find()) {
+                assertTrue(Files.exists(page.resolveSibling(link.group(1))), page + " links to " + link.group(1));
+                checked++;
+            }
+        }
+        assertTrue(checked > pages.size(), "links=" + checked);
     }
 
     @Test

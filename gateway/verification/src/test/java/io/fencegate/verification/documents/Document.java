@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 /** A text in Markdown, and what it promises the reader to find: relative links, paths, and commands. */
 final class Document {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern SPAN = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```[^\\n]*\\n(.*?)^ *```");
     private static final Pattern PATH =
@@ -21,7 +23,7 @@ final class Document {
                     + "|\\.?\\w[\\w-]*\\.(?:md|xml|args)");
     private static final Pattern PLACEHOLDER = Pattern.compile("(?:^|/)[A-Z]+(?:/.*|$)");
     private static final Pattern BRACES = Pattern.compile("\\{([^{}]+)}");
-    private static final Pattern COMMAND = Pattern.compile("\\./fencegate((?: +[^\\s|;&)`>#]+)*)");
+    private static final Pattern COMMAND = Pattern.compile("(?:\\./|bin/|^ *|[$|] |\\$\\()fencegate((?: +[^\\s|;&)`>#]+)*)");
     private static final Pattern MODULES = Pattern.compile("-pl ([\\w/,-]+)");
 
     private final Path root;
@@ -35,9 +37,11 @@ final class Document {
     }
 
     /** Everything named here that does not exist. */
-    List<String> broken(final Function<List<String>, String> refusal) {
+    List<String> broken(final Function<List<String>, String> refusal) throws IOException {
         final List<String> broken = new ArrayList<>();
-        all(LINK, text).forEach(link -> checkLink(link, broken));
+        for (final String link : all(LINK, text)) {
+checkLink(link, broken);
+}
         for (final String code : code()) {
             checkCommands(code, refusal, broken);
             for (final String word : code.split("[\\s=\"'`;|()]+")) {
@@ -60,13 +64,29 @@ final class Document {
         return code;
     }
 
-    private void checkLink(final String link, final List<String> broken) {
-        if (link.matches("[a-z]+:.*") || link.startsWith("#")) {
+    private void checkLink(final String link, final List<String> broken) throws IOException {
+        if (link.matches("[a-z]+:.*")) {
             return;
         }
-        if (!Files.exists(file.resolveSibling(link.replaceAll("#.*", "")))) {
+        final String[] parts = link.split("#", 2);
+        final Path target = parts[0].isEmpty() ? file : linkBase().resolve(parts[0]);
+        if (!Files.exists(target)) {
             broken.add(file + " links to a file that does not exist: " + link);
+        } else if (parts.length == 2 && !anchors(target).contains(parts[1])) {
+            broken.add(file + " links to a heading that does not exist: " + link);
         }
+    }
+
+    /** The distribution's README is shipped next to {@code docs/}, so its links start at the root. */
+    private Path linkBase() {
+        return file.endsWith("src/main/distribution/README.md") ? root : file.getParent();
+    }
+
+    private static List<String> anchors(final Path page) throws IOException {
+        final String prose = BLOCK.matcher(Files.readString(page)).replaceAll("");
+        return all(HEADING, prose).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .toList();
     }
 
     /** A word is a path if it looks like one and begins where this file, its parent or the root has something. */

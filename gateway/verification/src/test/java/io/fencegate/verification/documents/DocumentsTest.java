@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever a README names exists: links, paths, modules, commands and their options. */
+/** Everything that a Markdown page names exists: links, headings, paths, modules, commands and their options. */
 class DocumentsTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
 
@@ -39,6 +39,8 @@ class DocumentsTest {
     void whatDoesNotExistIsNoticed(@TempDir final Path directory) throws IOException {
         final Path file = directory.resolve("README.md");
         Files.writeString(file, """
+                # The `first` heading
+                A [heading](#the-first-heading), a [lost one](README.md#second), and `fencegate unheard-of`.
                 A [link](missing.md), a [good one](../%s), and one [outside](https://example.org/x).
                 The path `tuning/missing.args`, `tuning/profiles/NAME/jvm.args`, `tuning/profile/NAME`, the path `tuning/{jvm,profiles,nothing}/`, and `missing.md`.
                 Run `./fencegate nonsense`, `./fencegate doctor --nonsense` or `./fencegate doctor --json`.
@@ -55,6 +57,8 @@ class DocumentsTest {
                 "names a path that does not exist: tuning/profile",
                 "names a path that does not exist: tuning/nothing/",
                 "names a path that does not exist: missing.md",
+                "links to a heading that does not exist: README.md#second",
+                "no such command: unheard-of",
                 "no such command: nonsense",
                 "no such option: --nonsense",
                 "names a module that does not exist: gateway/nothing",
