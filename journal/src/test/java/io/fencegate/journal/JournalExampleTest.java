@@ -70,7 +70,8 @@ class JournalExampleTest {
         final int begin = test.indexOf(BEGIN, test.indexOf("JournalMark follow("));
         final String example = plain(test.substring(begin + BEGIN.length(), test.indexOf(END, begin)));
         assertTrue(example.contains("Replay.of("));
-        assertTrue(plain(Files.readString(MODULE.resolveSibling("docs/audit.md"))).contains(example), "docs/audit.md");
+        assertTrue(
+                plain(Files.readString(MODULE.resolveSibling("docs/audit.md"))).contains(example), "docs/audit.md");
     }
 
     private static String plain(final String text) {

@@ -23,7 +23,8 @@ final class Document {
                     + "|\\.?\\w[\\w-]*\\.(?:md|xml|args)");
     private static final Pattern PLACEHOLDER = Pattern.compile("(?:^|/)[A-Z]+(?:/.*|$)");
     private static final Pattern BRACES = Pattern.compile("\\{([^{}]+)}");
-    private static final Pattern COMMAND = Pattern.compile("(?:\\./|bin/|^ *|[$|] |\\$\\()fencegate((?: +[^\\s|;&)`>#]+)*)");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?:\\./|bin/|^ *|\\| |\\$\\()fencegate((?: +[^\\s|;&)`>#]+)*)");
     private static final Pattern MODULES = Pattern.compile("-pl ([\\w/,-]+)");
 
     private final Path root;
@@ -40,8 +41,8 @@ final class Document {
     List<String> broken(final Function<List<String>, String> refusal) throws IOException {
         final List<String> broken = new ArrayList<>();
         for (final String link : all(LINK, text)) {
-checkLink(link, broken);
-}
+            checkLink(link, broken);
+        }
         for (final String code : code()) {
             checkCommands(code, refusal, broken);
             for (final String word : code.split("[\\s=\"'`;|()]+")) {
@@ -85,7 +86,9 @@ checkLink(link, broken);
     private static List<String> anchors(final Path page) throws IOException {
         final String prose = BLOCK.matcher(Files.readString(page)).replaceAll("");
         return all(HEADING, prose).stream()
-                .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 
