@@ -1,28 +1,33 @@
 package io.fencegate.journal;
 
 /**
- * What an operator tells of fences that a journal's directory has forgotten: the least fence of every resource. A gateway
- * cannot know by itself what stood in a directory that is gone, or what came after the backup that is there now.
+ * A token floor: the minimum fence of every resource. An operator supplies it when the journal was lost or restored
+ * from a backup, because the gateway cannot know which fences are missing.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param token that no lower one may open anything from now on; 0: nothing was forgotten; -1: nothing was told
+ * @param token the lowest token that may open a resource; 0 if no fences were lost; -1 if no floor is specified
  */
 public record Floor(long token) {
-    /** Nothing was told: a journal goes on where it ended, and none is begun. */
+    /** No floor is specified. The gateway continues an existing journal, but refuses a missing or copied one. */
     public static final Floor UNTOLD = new Floor(-1);
 
-    /** Nothing was forgotten: a journal may be begun. */
+    /** Declares that no fences were lost. The gateway may create a journal or use a copied one. */
     public static final Floor NONE = new Floor(0);
 
-    /** Checks the token. */
+    /**
+     * Creates a token floor.
+     *
+     * @param token the lowest token that may open a resource; 0 if no fences were lost; -1 if no floor is specified
+     * @throws IllegalArgumentException if the token is below -1
+     */
     public Floor {
         if (token < -1) {
             throw new IllegalArgumentException("token floor must not be below -1: token=" + token);
         }
     }
 
-    /** Whether somebody knows what was forgotten. @return false for {@link #UNTOLD} */
+    /** {@return whether a floor is specified, which is false only for {@link #UNTOLD}} */
     public boolean isTold() {
         return token >= 0;
     }

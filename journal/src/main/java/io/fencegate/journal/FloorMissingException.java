@@ -2,7 +2,7 @@ package io.fencegate.journal;
 
 import java.nio.file.Path;
 
-/** The directory may have forgotten fences, and nobody told a {@link Floor}. Nothing was changed. */
+/** Thrown when the journal is missing or is a copy, and no {@link Floor} was specified. No records were changed. */
 public final class FloorMissingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -22,11 +22,11 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * The gateway's memory, opened by its only writer.
+ * Internal: the gateway's exclusive write access to a journal. To read a journal, use {@link Replay}.
  *
- * <p>{@link #appender()}, {@link #reader()} and the appends of {@link #fenceLog()} belong to the line's thread; {@link
- * #tend} to the segment agent's, {@link #seal()} to the sealing agent's; {@link #sync()} and the syncs of the fence log to the
- * sync agent's; getters to any thread.
+ * <p>{@link #appender()}, {@link #reader()} and appends to {@link #fenceLog()} belong to the event loop thread,
+ * {@link #tend} to the segment agent, {@link #seal()} to the sealing agent, and {@link #sync()} and fence log syncs to
+ * the sync agent. Any thread may call the getters.
  */
 public final class Journal implements AutoCloseable {
     private final JournalDirectory directory;
@@ -211,27 +211,47 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** Appends records. @return for the line's thread only */
+    /**
+     * Appends records.
+     *
+     * @return for the line's thread only
+     */
     public JournalAppender appender() {
         return appender;
     }
 
-    /** Reads records of the segment that is being written. @return for the line's thread only */
+    /**
+     * Reads records of the segment that is being written.
+     *
+     * @return for the line's thread only
+     */
     public RecordReader reader() {
         return reader;
     }
 
-    /** Reads records of every segment, older ones too. @return a new one, for one thread, to be closed by it */
+    /**
+     * Reads records of every segment, older ones too.
+     *
+     * @return a new one, for one thread, to be closed by it
+     */
     public StoredRecords openStored() {
         return new StoredRecords(directory, journalId);
     }
 
-    /** Keeps the fences. @return append on the line's thread, sync on the sync agent's */
+    /**
+     * Keeps the fences.
+     *
+     * @return append on the line's thread, sync on the sync agent's
+     */
     public FenceLog fenceLog() {
         return parts.fenceLog();
     }
 
-    /** Random identity of this journal. @return the journalId */
+    /**
+     * Random identity of this journal.
+     *
+     * @return the journalId
+     */
     public long journalId() {
         return journalId;
     }
@@ -246,62 +266,110 @@ public final class Journal implements AutoCloseable {
         return origin.identity(journalId);
     }
 
-    /** When this journal was in use before, to the minute, as the wall clock said then. @return ms since 1970; now for a new one */
+    /**
+     * When this journal was in use before, to the minute, as the wall clock said then.
+     *
+     * @return ms since 1970; now for a new one
+     */
     public long lastUsedMs() {
         return origin.lastUsedMs();
     }
 
-    /** This run of the gateway as the journal's writer. @return from 1 */
+    /**
+     * This run of the gateway as the journal's writer.
+     *
+     * @return from 1
+     */
     public long generation() {
         return recovered.generationNext();
     }
 
-    /** What was found at the start. @return as recovery told it */
+    /**
+     * What was found at the start.
+     *
+     * @return as recovery told it
+     */
     public RecoveryPlan recovered() {
         return recovered;
     }
 
-    /** Position of the last record. @return from 1; any thread */
+    /**
+     * Position of the last record.
+     *
+     * @return from 1; any thread
+     */
     public long position() {
         return parts.segments().appendedPosition();
     }
 
-    /** Number of the segment that is being written. @return from 1 in each generation; any thread */
+    /**
+     * Number of the segment that is being written.
+     *
+     * @return from 1 in each generation; any thread
+     */
     public int segment() {
         return parts.segments().current().number();
     }
 
-    /** What writes may still take before they need another segment than those that are there. @return in bytes; any thread */
+    /**
+     * What writes may still take before they need another segment than those that are there.
+     *
+     * @return in bytes; any thread
+     */
     public long reserveLength() {
         return parts.segments().reserveLength();
     }
 
-    /** Whether the line will soon wait for its next segment. @return true until that is prepared; any thread */
+    /**
+     * Whether the line will soon wait for its next segment.
+     *
+     * @return true until that is prepared; any thread
+     */
     public boolean isSegmentUrgent() {
         return parts.segments().isNextUrgent();
     }
 
-    /** Whether the line has left a segment that is not sealed. @return any thread */
+    /**
+     * Whether the line has left a segment that is not sealed.
+     *
+     * @return any thread
+     */
     public boolean isSealDue() {
         return parts.segments().isSealDue();
     }
 
-    /** Whether the line will soon wait for segments to be sealed. @return any thread */
+    /**
+     * Whether the line will soon wait for segments to be sealed.
+     *
+     * @return any thread
+     */
     public boolean isSealUrgent() {
         return parts.segments().isSealUrgent();
     }
 
-    /** Whether there is no space for the next segment: writes are refused when this one is used up. @return any thread */
+    /**
+     * Whether there is no space for the next segment: writes are refused when this one is used up.
+     *
+     * @return any thread
+     */
     public boolean isDiskFull() {
         return parts.segments().isFull();
     }
 
-    /** How long it took to read and verify what was found. @return in nanoseconds */
+    /**
+     * How long it took to read and verify what was found.
+     *
+     * @return in nanoseconds
+     */
     public long recoveryNs() {
         return recoveryNs;
     }
 
-    /** Highest position known to be on disk. @return from 0; any thread */
+    /**
+     * Highest position known to be on disk.
+     *
+     * @return from 0; any thread
+     */
     public long syncedPosition() {
         return parts.segments().syncedPosition();
     }

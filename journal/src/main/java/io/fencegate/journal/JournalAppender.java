@@ -20,12 +20,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends records: each is put together in the appender's own memory, bound to the one before by its CRC, and then
- * copied into the queue at once, so that a record is either whole or not there.
+ * Internal: appends records for the gateway. Each record is encoded in a private buffer, chained to the previous one by
+ * its CRC and then copied into the queue, so readers never see a partial record.
  *
- * <p>The line's thread only; no method allocates, makes a system call or waits, also where one segment ends and the next
- * one begins. After any error thrown by an append the state of the queue is unknown: the appender refuses all work, and the
- * process must stop.
+ * <p>Event loop thread only. No method allocates, makes a system call or blocks, even at a segment boundary. After a
+ * failed append the queue's state is unknown: the appender rejects further appends and the process must stop.
  */
 public final class JournalAppender {
     static final int FENCE_LENGTH_MAX = JournalLimits.HEADER_LENGTH
@@ -191,17 +190,29 @@ public final class JournalAppender {
         return next;
     }
 
-    /** Position of the last record. @return from 1 */
+    /**
+     * Position of the last record.
+     *
+     * @return from 1
+     */
     public long position() {
         return position;
     }
 
-    /** Locator of the last record. @return segment and offset */
+    /**
+     * Locator of the last record.
+     *
+     * @return segment and offset
+     */
     public long lastLocator() {
         return locator;
     }
 
-    /** This run of the gateway as the journal's writer. @return from 1 */
+    /**
+     * This run of the gateway as the journal's writer.
+     *
+     * @return from 1
+     */
     public long generation() {
         return generation;
     }
@@ -216,7 +227,11 @@ public final class JournalAppender {
         return segments.hasRoom(FIXED_LENGTH_MAX + length);
     }
 
-    /** Whether a fence may be raised: journal and fence log have space for it. @return false where even that is used up */
+    /**
+     * Whether a fence may be raised: journal and fence log have space for it.
+     *
+     * @return false where even that is used up
+     */
     public boolean hasRoomForFence() {
         return fenceLog.hasRoom() && segments.hasRoomForFence(FENCE_LENGTH_MAX);
     }

@@ -16,25 +16,26 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 
 /**
- * Writes a checkpoint beside a gateway that runs, or after it stopped, so that the next start replays only what stands
- * behind it. Takes no lock: whoever writes one at the same time writes another file, and each is whole when it counts. One
- * that a newer one has overtaken, as a gateway's start writes it, is given up.
+ * Writes a checkpoint, so that the gateway's next start replays only the records after it. The gateway may be running:
+ * this class does not take the writer lock, and checkpoints are installed atomically. A checkpoint is discarded if a
+ * newer one was written concurrently.
  *
- * <p>Any thread, one call at a time.
+ * <p>Any thread may call it, one call at a time.
  */
 public final class JournalCheckpoint {
     private JournalCheckpoint() {}
 
     /**
-     * Brings the checkpoint of a journal forward to its synced position; a damaged one is made anew first, as a start does.
+     * Advances the checkpoint to the journal's synced position. A damaged checkpoint is first rebuilt from the journal,
+     * if possible.
      *
-     * @param path of the journal's directory
-     * @param freeFloorBytes space of its disk that is left alone
-     * @return up to where it tells now
-     * @throws io.fencegate.journal.recovery.JournalForeignException if this is no journal, or one of another version
-     * @throws JournalInUseException if a gateway is starting on it, in another process
-     * @throws JournalCorruptException if something is damaged that was on disk
-     * @throws UncheckedIOException if it cannot be written, or there is no space
+     * @param path the journal directory
+     * @param freeFloorBytes the disk reserve: bytes to leave free
+     * @return the checkpoint now in effect
+     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws JournalInUseException if another process is recovering or truncating the journal
+     * @throws JournalCorruptException if synced data is damaged
+     * @throws UncheckedIOException if the checkpoint cannot be written or there is not enough space
      */
     public static Checkpoint write(final Path path, final long freeFloorBytes) {
         final JournalDirectory directory = new JournalDirectory(path);

@@ -3,18 +3,20 @@ package io.fencegate.journal;
 import java.nio.file.Path;
 
 /**
- * How a journal is kept. Frozen; opens nothing.
+ * The location, file sizes and retention of a journal.
  *
- * @param directory of the journal; made if it does not exist
- * @param segmentLength of the journal's files, in bytes: 1 MiB to 1 GiB. Taken from the disk before it is
- *     written, twice while the journal grows
- * @param freeFloorBytes space of the file store that the journal leaves alone
- * @param fenceLogReserveLength space kept ahead of the fence log's end, in bytes, 64 KiB to 256 MiB
- * @param isSynced whether records are synced all the time: then pages are not made dirty before they are used, for each sync
- *     would write them
- * @param retainedBytes of history that stay when the journal grows; {@link #RETAINED_BYTES_ALL} for all. What must be
- *     remembered stays beside that
- * @param retainedNs age of the oldest history that stays, in nanoseconds; {@link #RETAINED_NS_ALL} for any
+ * <p>Immutable. Creating a configuration opens no files.
+ *
+ * @param directory the journal directory, created if necessary
+ * @param segmentLength the size of a segment file in bytes, 1 MiB to 1 GiB; the current and the next segment are
+ *     preallocated
+ * @param freeFloorBytes the disk reserve: bytes to leave free on the file system
+ * @param fenceLogReserveLength the bytes preallocated for the fence log, 64 KiB to 256 MiB
+ * @param isSynced whether to expect continuous syncs and therefore avoid dirtying pages in advance; this does not by
+ *     itself make writes durable
+ * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and each
+ *     resource's last record are kept regardless
+ * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
  */
 public record JournalConfig(
         Path directory,
@@ -24,22 +26,36 @@ public record JournalConfig(
         boolean isSynced,
         long retainedBytes,
         long retainedNs) {
-    /** Default of {@link #segmentLength}. */
+    /** The default {@link #segmentLength()}: 64 MiB. */
     public static final long SEGMENT_LENGTH_DEFAULT = 64L << 20;
 
-    /** Default of {@link #freeFloorBytes}. */
+    /** The default {@link #freeFloorBytes()}: 256 MiB. */
     public static final long FREE_FLOOR_BYTES_DEFAULT = 256L << 20;
 
-    /** Default of {@link #fenceLogReserveLength}. */
+    /** The default {@link #fenceLogReserveLength()}: 1 MiB. */
     public static final int FENCE_LOG_RESERVE_LENGTH_DEFAULT = 1 << 20;
 
-    /** Nothing is ever removed. Default of {@link #retainedBytes}. */
+    /** No size limit; the default {@link #retainedBytes()}. */
     public static final long RETAINED_BYTES_ALL = Long.MAX_VALUE;
 
-    /** Nothing is too old to stay. Default of {@link #retainedNs}. */
+    /** No age limit; the default {@link #retainedNs()}. */
     public static final long RETAINED_NS_ALL = Long.MAX_VALUE;
 
-    /** Checks every value. */
+    /**
+     * Creates a configuration.
+     *
+     * @param directory the journal directory, created if necessary
+     * @param segmentLength the size of a segment file in bytes, 1 MiB to 1 GiB; the current and the next segment are
+     *     preallocated
+     * @param freeFloorBytes the disk reserve: bytes to leave free on the file system
+     * @param fenceLogReserveLength the bytes preallocated for the fence log, 64 KiB to 256 MiB
+     * @param isSynced whether to expect continuous syncs and therefore avoid dirtying pages in advance; this does not
+     *     by itself make writes durable
+     * @param retainedBytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}; data needed for recovery and
+     *     each resource's last record are kept regardless
+     * @param retainedNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
+     * @throws IllegalArgumentException if the directory is null or a value is out of range
+     */
     public JournalConfig {
         if (directory == null) {
             throw new IllegalArgumentException("journal directory is missing");
@@ -52,12 +68,14 @@ public record JournalConfig(
     }
 
     /**
-     * A journal whose records are synced now and then.
+     * Creates a configuration that keeps all history and does not expect continuous syncs.
      *
-     * @param directory of the journal
-     * @param segmentLength of the journal's files, in bytes
-     * @param freeFloorBytes space that is left alone
-     * @param fenceLogReserveLength space kept ahead of the fence log's end, in bytes
+     * @param directory the journal directory, created if necessary
+     * @param segmentLength the size of a segment file in bytes, 1 MiB to 1 GiB; the current and the next segment are
+     *     preallocated
+     * @param freeFloorBytes the disk reserve: bytes to leave free on the file system
+     * @param fenceLogReserveLength the bytes preallocated for the fence log, 64 KiB to 256 MiB
+     * @throws IllegalArgumentException if a value is out of range
      */
     public JournalConfig(
             final Path directory,
@@ -75,10 +93,10 @@ public record JournalConfig(
     }
 
     /**
-     * The same journal with other syncs.
+     * Returns a copy with a different {@link #isSynced()}.
      *
-     * @param all whether records are synced all the time
-     * @return a copy
+     * @param all whether to expect continuous syncs
+     * @return the modified copy
      */
     public JournalConfig withSyncs(final boolean all) {
         return new JournalConfig(
@@ -86,27 +104,28 @@ public record JournalConfig(
     }
 
     /**
-     * The same journal that does not grow for ever.
+     * Returns a copy with retention limits. History that exceeds either limit may be removed.
      *
-     * @param bytes of history that stay
-     * @param ageNs of the oldest history that stays, in nanoseconds
-     * @return a copy
+     * @param bytes the bytes of history to keep, or {@link #RETAINED_BYTES_ALL}
+     * @param ageNs the age of history to keep in nanoseconds, or {@link #RETAINED_NS_ALL}
+     * @return the modified copy
+     * @throws IllegalArgumentException if a limit is negative
      */
     public JournalConfig withRetained(final long bytes, final long ageNs) {
         return new JournalConfig(
                 directory, segmentLength, freeFloorBytes, fenceLogReserveLength, isSynced, bytes, ageNs);
     }
 
-    /** Whether old history is removed. @return false by default */
+    /** {@return whether a retention limit is set} */
     public boolean isTrimmed() {
         return retainedBytes < RETAINED_BYTES_ALL || retainedNs < RETAINED_NS_ALL;
     }
 
     /**
-     * Everything at its default.
+     * Creates the default configuration for a directory.
      *
-     * @param directory of the journal
-     * @return the configuration
+     * @param directory the journal directory, created if necessary
+     * @return a configuration that keeps all history
      */
     public static JournalConfig of(final Path directory) {
         return new JournalConfig(

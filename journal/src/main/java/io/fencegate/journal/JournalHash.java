@@ -8,26 +8,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The hash of a range of a journal's records. Two parties that read the same hash of the same range have read the same
- * records, to the bit: whoever wrote it down can prove later that this part of history was not rewritten. It says nothing of
- * records behind the range, nor of whether the range was true when it was written.
+ * The SHA-256 hash of a range of journal records. Store it elsewhere to check later that the range was not rewritten.
+ * It proves nothing about later records, or about changes made before it was computed.
  *
  * <p>Immutable.
  *
- * @param positionFirst of the range; 0 if it is empty
- * @param positionLast of the range
- * @param sha256 over the records' bytes, 64 hexadecimal digits
+ * @param positionFirst the first position of the range, or 0 if the range is empty
+ * @param positionLast the last position of the range, inclusive
+ * @param sha256 the hash of the encoded records, as 64 hexadecimal digits
  */
 public record JournalHash(long positionFirst, long positionLast, String sha256) {
     private static final Pattern FORM = Pattern.compile("(\\d{1,18})-(\\d{1,18}):(\\p{XDigit}{64})");
     private static final int POLL_LIMIT = 1024;
 
     /**
-     * Reads a hash as {@link #toString} writes it.
+     * Parses the output of {@link #toString()}.
      *
-     * @param text {@code FIRST-LAST:HEX}
-     * @return the hash
-     * @throws IllegalArgumentException if it is none
+     * @param text a hash in the form {@code FIRST-LAST:HEX}
+     * @return the parsed hash
+     * @throws IllegalArgumentException if the text is malformed or FIRST is greater than LAST
      */
     public static JournalHash parse(final String text) {
         final Matcher parts = FORM.matcher(text);
@@ -42,16 +41,17 @@ public record JournalHash(long positionFirst, long positionLast, String sha256) 
     }
 
     /**
-     * Computes the hash of a range, as far as the journal, or a copy of it that may be torn, has it.
+     * Hashes the part of a range that the journal contains. The gateway may be running.
      *
-     * @param directory of the journal, whether its gateway runs or not
-     * @param positionFirst of the range, from 1
-     * @param positionLast of the range
-     * @param isCopy whether it was copied while its gateway wrote: a torn end is no damage
-     * @return the hash of the part that is there
-     * @throws JournalForeignException if this is no journal, or one of another version
-     * @throws JournalCorruptException if it is damaged
-     * @throws JournalTrimmedException if retention has removed all of it
+     * @param directory the journal directory
+     * @param positionFirst the first position to hash, from 1
+     * @param positionLast the last position of the range, inclusive
+     * @param isCopy whether to tolerate an incomplete tail; see {@link Replay#copy()}
+     * @return the hash and the range it covers, which may be shorter than requested
+     * @throws IllegalArgumentException if the first position is greater than the last
+     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws JournalCorruptException if the journal is damaged
+     * @throws JournalTrimmedException if retention has removed the whole range, or overtakes the reading
      */
     public static JournalHash of(
             final Path directory, final long positionFirst, final long positionLast, final boolean isCopy) {
@@ -69,7 +69,7 @@ public record JournalHash(long positionFirst, long positionLast, String sha256) 
         return digest.finish();
     }
 
-    /** {@code FIRST-LAST:HEX}. */
+    /** {@return the hash in the form {@code FIRST-LAST:HEX}} */
     @Override
     public String toString() {
         return positionFirst + "-" + positionLast + ":" + sha256;

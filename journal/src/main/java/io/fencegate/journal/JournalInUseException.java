@@ -2,15 +2,15 @@ package io.fencegate.journal;
 
 import java.nio.file.Path;
 
-/** Another process is at work on this journal: its gateway, or an operator's cut. Nothing was changed. */
+/** Thrown when a gateway or a repair has locked the journal. */
 public final class JournalInUseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Says who writes.
+     * Creates an exception that names the lock's holder.
      *
-     * @param directory of the journal
-     * @param writer what the lock file tells of its holder
+     * @param directory the journal directory
+     * @param writer the holder, as recorded in the lock file
      */
     public JournalInUseException(final Path directory, final String writer) {
         this("journal is in use by another gateway: directory=" + directory + " writer=" + writer);

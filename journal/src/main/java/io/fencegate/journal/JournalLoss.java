@@ -9,27 +9,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What stands in a journal's tail and is lost if that is cut. Immutable.
+ * The data that is lost when a journal is truncated.
  *
- * @param positionFirst first one that is lost
- * @param positionLast last one that an intact record tells of, or that was known to be on disk; 0 if there is none
- * @param records that are intact
- * @param resources whose writes are among them
- * @param floor that a gateway needs after the cut, for a fence that only the tail knows; 0: none is lost
+ * @param positionFirst the first position removed
+ * @param positionLast the last removed position that has an intact record or was synced, or 0 if there is none
+ * @param records the number of intact records removed
+ * @param resources the resources that lose writes
+ * @param floor the token floor that the gateway needs afterwards because a fence is stored only in the removed records,
+ *     or 0 if no fence is lost
  */
 public record JournalLoss(long positionFirst, long positionLast, long records, List<OfResource> resources, long floor) {
     /**
-     * What one resource loses.
+     * The writes that one resource loses.
      *
-     * @param resource its name; its handle where only the tail knows the name
-     * @param writes that were accepted
-     * @param token of the last one
-     * @param sequence of the last one
-     * @param isEmptied whether none is left: retention has removed the one before, which was not the last one then
+     * @param resource the resource name, or {@code handle=N} if only the removed records contain the name
+     * @param writes the number of intact accepted writes removed
+     * @param token the token of the last removed write
+     * @param sequence the sequence of the last removed write
+     * @param isEmptied whether the resource is left without a record because retention already removed its earlier ones
      */
     public record OfResource(String resource, long writes, long token, long sequence, boolean isEmptied) {}
 
-    /** Positions that no intact record tells of. @return count */
+    /** {@return the number of removed positions that have no intact record} */
     public long unreadable() {
         return Math.max(0, positionLast - positionFirst + 1 - records);
     }

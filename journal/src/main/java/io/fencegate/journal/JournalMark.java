@@ -1,16 +1,24 @@
 package io.fencegate.journal;
 
 /**
- * Up to where a journal was read, to go on from there in another process. Immutable.
+ * A reader's place in a journal. Pass it to {@link Replay#after} to resume reading, even in another process.
  *
- * @param position of the last record that was read, 0 for none
- * @param crc of that record, by which it is recognised
+ * <p>Immutable.
+ *
+ * @param position the position of the last record read, or 0 if none was read
+ * @param crc that record's checksum, used to detect rewritten history
  */
 public record JournalMark(long position, int crc) {
-    /** Before the first record. */
+    /** The mark before the first record. */
     public static final JournalMark BEGINNING = new JournalMark(0, 0);
 
-    /** Checks the position. */
+    /**
+     * Creates a mark.
+     *
+     * @param position the position of the last record read, or 0 if none was read
+     * @param crc that record's checksum, used to detect rewritten history
+     * @throws IllegalArgumentException if the position is negative
+     */
     public JournalMark {
         if (position < 0) {
             throw new IllegalArgumentException("out of range: position=" + position + " min=0");

@@ -21,12 +21,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Replays a journal read-only, whether its gateway runs or not, verifying every record. Takes no lock and changes nothing.
- * {@link Replay} opens readers that hand on only a part.
+ * Reads a journal in order and verifies each record. It takes no lock and changes no files, so the gateway may be
+ * running. Use {@link Replay} to open a filtered reader.
  *
- * <p>Follows: at the end {@link #poll} returns 0, and goes on when more is there, in whatever segment or generation.
+ * <p>A reader can follow a live journal across segments and gateway restarts: {@link #poll} returns 0 at the current
+ * end and delivers new records on later calls. Records after {@link #syncedPosition()} may not survive power loss.
  *
- * <p>One thread; no allocation per record.
+ * <p>Not thread-safe. Does not allocate per record.
  */
 public final class JournalReader implements AutoCloseable {
     private final ReadStart start;
@@ -64,12 +65,13 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Opens a journal to read all of it; changes nothing in it.
+     * Opens a reader for all records.
      *
-     * @param path of the journal's directory
-     * @return the reader, before position 1
-     * @throws JournalForeignException if this is no journal, or one of another version
-     * @throws JournalCorruptException if its fence log is damaged
+     * @param path the journal directory
+     * @return a reader positioned before the oldest retained record; the caller must close it
+     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws JournalCorruptException if the fence log is damaged
+     * @throws UncheckedIOException if a file cannot be read
      */
     public static JournalReader open(final Path path) {
         return Replay.of(path).open();
@@ -145,14 +147,15 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Reads on.
+     * Reads the next records, without waiting for new ones.
      *
-     * @param handler of the records that are wanted
-     * @param limit of records to read, wanted or not
-     * @return how many were read, wanted or not; 0 at the end of what is there so far, or of what was asked for
-     * @throws JournalCorruptException at damage that no loss of power explains, or where the journal ends before records that
-     *     are known to have been on disk
-     * @throws JournalTrimmedException if retention has removed what follows: open another reader
+     * @param handler receives the records that match the filter, on the calling thread
+     * @param limit the maximum number of records to read, matching or not
+     * @return the number of records read, matching or not; 0 at the current end of the journal or the end of the
+     *     requested range
+     * @throws JournalCorruptException if synced records are damaged or missing, or history was rewritten
+     * @throws JournalTrimmedException if retention has removed the next record; open a new reader to continue
+     * @throws UncheckedIOException if a file cannot be read
      */
     public int poll(final RecordHandler handler, final int limit) {
         if (!hasNames) {
@@ -215,10 +218,10 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Which resource a record concerns. Allocates the text.
+     * Returns the name of a record's resource. Allocates a string.
      *
-     * @param told a record that this reader has handed on
-     * @return name of the resource; empty where the record concerns none
+     * @param told a record delivered by this reader
+     * @return the name, or an empty string if the record has no resource
      */
     public String resource(final RecordView told) {
         return told.handle() == RecordView.NO_HANDLE && told.kind() == RecordView.Kind.REQUEST_REFUSED
@@ -227,10 +230,10 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Looks whether retention has removed the file that is being read. As long as this reader stands there the disk does not get
-     * that space back.
+     * Checks whether retention has removed the file being read. Its disk space is not freed while this reader has it
+     * open.
      *
-     * @throws JournalTrimmedException if so: close this reader
+     * @throws JournalTrimmedException if retention has overtaken this reader, which should then be closed
      */
     public void checkKept() {
         if (Files.notExists(Path.of(source.file()))) {
@@ -238,7 +241,7 @@ public final class JournalReader implements AutoCloseable {
         }
     }
 
-    /** Whether everything that was asked for has been read. @return false while more may come */
+    /** {@return whether the reader has reached the last position given to {@link Replay#positions}} */
     public boolean isDone() {
         return chain.position() >= filter.positionTo();
     }
@@ -269,12 +272,12 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Looks for what stands behind the last record that was read, and is no part of the journal: what the next start of a
-     * gateway will cut, or, in a copy, what was torn. Reads the rest of the files: to be asked once, when {@link #poll} has
-     * returned 0.
+     * Looks for a damaged tail after the last record read: unsynced data that the gateway's next start truncates, or
+     * the incomplete end of a copy. This scans the remaining files, so call it once, after {@link #poll} has returned
+     * 0.
      *
-     * @return null if there is nothing, or if this reader is not at the journal's end
-     * @throws JournalCorruptException as {@link #poll} does
+     * @return the damaged tail, or null if there is none or the reader is not at the end
+     * @throws JournalCorruptException if synced records are damaged or missing
      */
     public Cut cut() {
         if (!isAtEnd) {
@@ -285,32 +288,35 @@ public final class JournalReader implements AutoCloseable {
         return torn == null ? chain.cut() : torn;
     }
 
-    /** Up to where this reader has read. @return to go on from there with {@link Replay#after} */
+    /** {@return the reader's current place, to pass to {@link Replay#after}} */
     public JournalMark mark() {
         return chain.position() < mark.position() ? mark : new JournalMark(chain.position(), chain.crc());
     }
 
-    /** Where history began when this reader was opened. @return 1, or higher if retention has removed what was before */
+    /** {@return the oldest retained position when this reader was opened; 1 if retention had removed nothing} */
     public long positionFirst() {
         return start.positionFirst();
     }
 
-    /** Random identity of the journal. @return the journalId */
+    /** {@return the journal's random identifier} */
     public long journalId() {
         return fenceLog.journalId();
     }
 
-    /** Position of the last record that was read, wanted or not. @return the one behind which it begins if none was, from 0 */
+    /**
+     * {@return the position of the last record read, matching or not; initially the position after which reading
+     * starts}
+     */
     public long position() {
         return Math.max(chain.position(), start.start().position());
     }
 
-    /** Highest synced position known so far. @return from 0 */
+    /** {@return the highest position that this reader knows to be synced to disk, or 0 if there is none} */
     public long syncedPosition() {
         return chain.syncedPosition();
     }
 
-    /** Generations that were read so far. @return from 0 */
+    /** {@return the number of generations read so far} */
     public long generations() {
         return chain.generations();
     }
@@ -349,7 +355,7 @@ public final class JournalReader implements AutoCloseable {
         return source.file();
     }
 
-    /** Lets go of the files. */
+    /** Closes the reader's files. */
     @Override
     public void close() {
         CloseHelper.closeAll(source, fenceLog, start);

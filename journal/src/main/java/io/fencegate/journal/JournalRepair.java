@@ -26,30 +26,31 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Shows an operator what keeps a gateway from starting, and cuts a journal's tail if told to. It looks at what a start reads,
- * all behind the last checkpoint, and before that only where a start finds damage at the checkpoint's end.
+ * Finds damage that prevents a gateway from starting, and truncates a journal on request. Like recovery, it checks the
+ * records after the last checkpoint, and earlier ones only if there is damage at the checkpoint.
+ * {@link JournalVerifier} checks the whole journal.
  *
- * <p>Any thread, one call at a time.
+ * <p>Any thread may call it, one call at a time.
  */
 public final class JournalRepair {
     private final JournalDirectory directory;
 
     /**
-     * Names the journal; touches nothing.
+     * Creates a repair tool without opening any files.
      *
-     * @param directory of the journal
+     * @param directory the journal directory
      */
     public JournalRepair(final Path directory) {
         this.directory = new JournalDirectory(directory);
     }
 
     /**
-     * What was found.
+     * The result of {@link JournalRepair#look()}.
      *
-     * @param damage the first thing that is wrong, null if nothing is
-     * @param isMendedByStart whether the next start mends it by itself: it cuts what only a loss of power explains, and makes a
-     *     damaged checkpoint anew from the journal
-     * @param loss what a cut there would lose, null if nothing can be cut
+     * @param damage the first damage found, or null if there is none
+     * @param isMendedByStart whether the gateway's next start fixes it, by truncating an unsynced tail or rebuilding
+     *     the checkpoint
+     * @param loss what truncating at the damage would remove, or null if truncation does not apply
      */
     public record Finding(JournalCorruptException damage, boolean isMendedByStart, JournalLoss loss) {}
 
@@ -57,11 +58,11 @@ public final class JournalRepair {
     private record Read(Checkpoint checkpoint, List<Long> trimmed) {}
 
     /**
-     * Looks for damage, and changes nothing.
+     * Checks for damage without changing any files.
      *
-     * @return what was found
-     * @throws JournalInUseException if a gateway is starting on it, in another process
-     * @throws JournalForeignException if this is no journal, or one of another version
+     * @return the first damage, if any, and what a repair would lose
+     * @throws JournalInUseException if another process is recovering or truncating the journal
+     * @throws JournalForeignException if the directory is not a journal in a supported format
      */
     public Finding look() {
         while (true) {
@@ -190,15 +191,15 @@ public final class JournalRepair {
     }
 
     /**
-     * Cuts everything from a position on, after a copy was made in {@code aside}. Fences that the fence log knows stay. Either
-     * nothing is cut or all: what a cut that is killed leaves behind goes at the next start of the gateway.
+     * Truncates the journal, saving the removed records in {@code aside/}. Fences in the fence log are kept. If the
+     * process is killed, either nothing is removed or the gateway's next start completes the truncation.
      *
-     * @param position first one that is cut
-     * @return what was lost
-     * @throws JournalInUseException if a gateway writes this journal
-     * @throws JournalCorruptException if damage stands before the cut, or in the fence log: nothing was changed
-     * @throws IllegalArgumentException if nothing can be cut there
-     * @throws UncheckedIOException if files cannot be written: try again
+     * @param position the first position to remove
+     * @return the data removed
+     * @throws JournalInUseException if a gateway or another repair holds the writer lock
+     * @throws JournalCorruptException if an earlier record or the fence log is damaged; nothing is changed
+     * @throws IllegalArgumentException if the position is below 2 or precedes the retained history
+     * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public JournalLoss cutAt(final long position) {
         final WriterLock lock = WriterLock.take(directory);

@@ -5,20 +5,20 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import java.util.SortedMap;
 
 /**
- * What the verification of a journal found. Immutable.
+ * The result of verifying a journal with {@link JournalVerifier}.
  *
- * @param journalId of the journal
- * @param generations that hold records
- * @param positionFirst where history begins: above 1 if retention has removed what was before
- * @param positionLast of the last good record
- * @param syncedPosition known to be on disk
- * @param resources that were ever opened
- * @param fencesRaised records of this kind
- * @param writesAccepted records of this kind
- * @param refusalsByVerdict journaled refusals by the code of their verdict
- * @param refusalsOmitted refusals that the limit left out of the journal
- * @param torn where a copy that was made while the gateway wrote ends too early; null if it does not
- * @param violation the first thing that is wrong; null where nothing is
+ * @param journalId the journal's random identifier
+ * @param generations the number of generations read
+ * @param positionFirst the oldest retained position; 1 if retention has removed nothing
+ * @param positionLast the position of the last valid record
+ * @param syncedPosition the highest position known to be on disk
+ * @param resources the number of resources ever opened
+ * @param fencesRaised the number of raised-fence records
+ * @param writesAccepted the number of accepted-write records
+ * @param refusalsByVerdict the number of journaled refusals for each verdict code
+ * @param refusalsOmitted the number of refusals that the rate limit kept out of the journal
+ * @param torn the incomplete tail of a copy of a live journal, or null if there is none
+ * @param violation the first violation, or null if there is none
  */
 public record JournalReport(
         long journalId,
@@ -34,7 +34,7 @@ public record JournalReport(
         Cut torn,
         JournalCorruptException violation) {
 
-    /** Whether every property held. @return true if there is no violation */
+    /** {@return whether verification found no violation} */
     public boolean isIntact() {
         return violation == null;
     }

@@ -26,11 +26,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes old history, whole segments at a time, whether the gateway runs or not. What a start needs stays: all from the
- * last checkpoint's record on; and so does the last accepted record of every resource, however old it is. That history
- * begins later is on disk before the first file goes.
+ * Removes old history in whole segments. The gateway may be running. It always keeps the records from the last
+ * checkpoint onwards and the last accepted record of every resource. The new start of history is synced before any file
+ * is deleted.
  *
- * <p>Any thread, one call at a time.
+ * <p>Any thread may call it, one call at a time.
  */
 public final class JournalRetention {
     private static final CheckpointSteps IN_MEMORY = new CheckpointSteps() {
@@ -45,9 +45,9 @@ public final class JournalRetention {
     private final boolean isDryRun;
 
     /**
-     * Names the journal; touches nothing.
+     * Creates a retention tool without opening any files.
      *
-     * @param directory of the journal
+     * @param directory the journal directory
      */
     public JournalRetention(final Path directory) {
         this(directory, false);
@@ -59,29 +59,29 @@ public final class JournalRetention {
     }
 
     /**
-     * A retention that changes no file. Its methods return what they would remove after {@link JournalCheckpoint#write};
-     * they do not check that history for damage.
+     * Creates a retention tool that changes no files. Its methods return what they would remove after
+     * {@link JournalCheckpoint#write}, without checking that history for damage.
      *
-     * @param directory of the journal
-     * @return the retention
+     * @param directory the journal directory
+     * @return the read-only tool
      */
     public static JournalRetention dryRun(final Path directory) {
         return new JournalRetention(directory, true);
     }
 
     /**
-     * What was done.
+     * The result of a retention call.
      *
-     * @param positionFirst where history begins now; 1 if nothing was ever removed
-     * @param segments that were removed
-     * @param bytes of disk that they had
+     * @param positionFirst the oldest retained position; 1 if nothing was ever removed
+     * @param segments the number of segments removed
+     * @param bytes the size of those segments in bytes
      */
     public record Removed(long positionFirst, int segments, long bytes) {
         /**
-         * Both together.
+         * Combines this result with a later one.
          *
-         * @param next what was done after this
-         * @return where history begins after both, and what they removed
+         * @param next the later result
+         * @return the totals of both, with the later result's first position
          */
         public Removed and(final Removed next) {
             return new Removed(next.positionFirst, segments + next.segments, bytes + next.bytes);
@@ -97,15 +97,17 @@ public final class JournalRetention {
     }
 
     /**
-     * Removes segments that hold only records before a position.
+     * Removes segments that contain only records before a position.
      *
-     * @param position first one that must be kept
-     * @param stepBytes of history after which this call is content, and the next one goes on
+     * @param position the first position that must be kept
+     * @param stepBytes the bytes of history to process in this call, rounded up to whole segments; call again to
+     *     continue
      * @return what was removed
-     * @throws io.fencegate.journal.recovery.JournalForeignException if this is no journal, or one of another version
-     * @throws JournalInUseException if a gateway is starting on it, in another process
-     * @throws JournalCorruptException if what is to be removed is damaged: nothing was changed
-     * @throws UncheckedIOException if files cannot be written or removed: try again
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
+     *     format
+     * @throws JournalInUseException if another process is recovering or truncating the journal
+     * @throws JournalCorruptException if the history to remove is damaged; nothing is changed
+     * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepFrom(final long position, final long stepBytes) {
         final List<Stored> stored = stored();
@@ -130,15 +132,17 @@ public final class JournalRetention {
     }
 
     /**
-     * Removes the oldest segments until the journal's files are no longer than asked for, as far as that is possible.
+     * Removes the oldest segments until the rest fit in a size limit, as far as the retention rules allow.
      *
-     * @param lengthBytes of all segments together that may stay
-     * @param stepBytes of history after which this call is content, and the next one goes on
+     * @param lengthBytes the total size of the segments to keep, in bytes
+     * @param stepBytes the bytes of history to process in this call, rounded up to whole segments; call again to
+     *     continue
      * @return what was removed
-     * @throws io.fencegate.journal.recovery.JournalForeignException if this is no journal, or one of another version
-     * @throws JournalInUseException if a gateway is starting on it, in another process
-     * @throws JournalCorruptException if what is to be removed is damaged: nothing was changed
-     * @throws UncheckedIOException if files cannot be written or removed: try again
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
+     *     format
+     * @throws JournalInUseException if another process is recovering or truncating the journal
+     * @throws JournalCorruptException if the history to remove is damaged; nothing is changed
+     * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepLast(final long lengthBytes, final long stepBytes) {
         final List<Stored> stored = stored();
@@ -150,15 +154,17 @@ public final class JournalRetention {
     }
 
     /**
-     * Removes segments that hold only records older than asked for.
+     * Removes segments that contain only records older than a given time.
      *
-     * @param timestampNs from which on all records must be kept, in nanoseconds since 1970
-     * @param stepBytes of history after which this call is content, and the next one goes on
+     * @param timestampNs the earliest time that must be kept, in nanoseconds since the Unix epoch
+     * @param stepBytes the bytes of history to process in this call, rounded up to whole segments; call again to
+     *     continue
      * @return what was removed
-     * @throws io.fencegate.journal.recovery.JournalForeignException if this is no journal, or one of another version
-     * @throws JournalInUseException if a gateway is starting on it, in another process
-     * @throws JournalCorruptException if what is to be removed is damaged: nothing was changed
-     * @throws UncheckedIOException if files cannot be written or removed: try again
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
+     *     format
+     * @throws JournalInUseException if another process is recovering or truncating the journal
+     * @throws JournalCorruptException if the history to remove is damaged; nothing is changed
+     * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepSince(final long timestampNs, final long stepBytes) {
         final List<Stored> stored = stored();

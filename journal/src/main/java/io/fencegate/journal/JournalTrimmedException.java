@@ -1,9 +1,10 @@
 package io.fencegate.journal;
 
-/** What was to be read next is no part of the journal any more: retention has removed it. Nothing is damaged. */
+/** Thrown when retention has removed the records to be read. The journal is not damaged. */
 public final class JournalTrimmedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The oldest retained position. */
     private final long positionFirst;
 
     JournalTrimmedException(final long position, final long positionFirst) {
@@ -12,7 +13,7 @@ public final class JournalTrimmedException extends RuntimeException {
         this.positionFirst = positionFirst;
     }
 
-    /** Where history begins now. @return position of the first record that can be read */
+    /** {@return the position of the oldest record that can still be read} */
     public long positionFirst() {
         return positionFirst;
     }

@@ -16,10 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies a journal: checksums, chain, positions, S3 (per resource, tokens in journal order never fall), S4 (per
- * resource and token, accepted sequences are 1, 2, 3 …), every payload's own CRC, and that fence log and journal agree.
+ * Verifies a whole journal. It checks record and payload checksums, the checksum chain, contiguous positions, and
+ * agreement with the fence log. It also checks that each resource's tokens never decrease (S3) and that each token's
+ * accepted sequences count up from 1 (S4).
  *
- * <p>Read-only: takes no lock and changes nothing. One thread per verification.
+ * <p>Verification runs on the calling thread, takes no lock and changes no files.
  */
 public final class JournalVerifier implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalVerifier.class);
@@ -41,22 +42,25 @@ public final class JournalVerifier implements AutoCloseable {
     }
 
     /**
-     * Reads the whole journal.
+     * Verifies all retained records. The gateway may be running.
      *
-     * @param directory of the journal, whether its gateway runs or not
-     * @return what was found, with the first violation if there is one
-     * @throws JournalForeignException if this is no journal, or a newer one
+     * @param directory the journal directory
+     * @return the report, which includes the first violation, if any
+     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws java.io.UncheckedIOException if a file cannot be read
      */
     public static JournalReport verify(final Path directory) {
         return verify(Replay.of(directory));
     }
 
     /**
-     * Reads the whole of a copy that was made while the gateway wrote: a torn end is told, and is no violation.
+     * Verifies a copy taken while the gateway was writing. An incomplete tail is reported in
+     * {@link JournalReport#torn()} and is not a violation.
      *
-     * @param directory of the copy
-     * @return what was found, with the first violation if there is one
-     * @throws JournalForeignException if this is no journal, or one of another version
+     * @param directory the directory of the copy
+     * @return the report, which includes the first violation, if any
+     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws java.io.UncheckedIOException if a file cannot be read
      */
     public static JournalReport verifyCopy(final Path directory) {
         return verify(Replay.of(directory).copy());
@@ -148,7 +152,7 @@ public final class JournalVerifier implements AutoCloseable {
         writesAccepted++;
     }
 
-    /** Gives the ledger's memory back. */
+    /** Frees the verifier's off-heap memory. */
     @Override
     public void close() {
         ledger.close();

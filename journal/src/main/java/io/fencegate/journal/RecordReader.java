@@ -7,8 +7,10 @@ import io.fencegate.journal.segment.Segment;
 import io.fencegate.journal.segment.Segments;
 
 /**
- * Reads records where they stand, without a copy, in the segment that is being written. It opens no file: what stands in an
- * older segment is for {@link StoredRecords}, on another thread. The line's thread only; does not allocate.
+ * Internal: reads records in place from the segment being written. Older segments are read by {@link StoredRecords} on
+ * another thread.
+ *
+ * <p>Event loop thread only. Does not allocate or open files.
  */
 public final class RecordReader {
     private final long generation;

@@ -4,9 +4,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A refusal that is to be journaled, as plain values. The name's buffer is borrowed: it must be valid until the append.
+ * Internal: a refused request to append to the journal. The name's buffer must stay valid until the append.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Mutable and reused; not thread-safe.
  */
 public final class Refusal {
     /** Stands for no handle. */
@@ -20,6 +20,9 @@ public final class Refusal {
     private long clientId;
     private long fenceToken;
     private int omitted;
+
+    /** Creates an empty refusal. */
+    public Refusal() {}
 
     /**
      * Fills in who asked for what, and forgets the refusal before.

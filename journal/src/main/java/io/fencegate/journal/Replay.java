@@ -11,8 +11,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * What to read of a journal. Everything, unless something is asked for; what is asked for must hold together. Ranges include
- * both of their ends.
+ * Builds a filtered {@link JournalReader}. By default it selects every record. A record must match all the filters that
+ * are set, and ranges include both ends.
  *
  * <pre>{@code
  * try (JournalReader reader = Replay.of(directory).resource("orders").open()) {
@@ -20,7 +20,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * }
  * }</pre>
  *
- * <p>Mutable until {@link #open()}; one thread.
+ * <p>Not thread-safe. Do not change a builder after calling {@link #open()}.
  */
 public final class Replay {
     private final Path directory;
@@ -34,20 +34,20 @@ public final class Replay {
     }
 
     /**
-     * Everything in a journal, from its beginning.
+     * Creates a builder that selects all retained records. The gateway may be running.
      *
-     * @param directory of the journal, whether its gateway runs or not
-     * @return this may be narrowed before it is opened
+     * @param directory the journal directory
+     * @return a new builder
      */
     public static Replay of(final Path directory) {
         return new Replay(directory);
     }
 
     /**
-     * Only what concerns a resource: its fences, writes, and refusals.
+     * Selects the fences, writes and refusals of one resource.
      *
-     * @param name of the resource, whether it was ever opened or not
-     * @return this
+     * @param name the resource name; the resource need not exist yet
+     * @return this builder
      */
     public Replay resource(final String name) {
         filter.resource(name.getBytes(StandardCharsets.UTF_8));
@@ -55,10 +55,11 @@ public final class Replay {
     }
 
     /**
-     * Only what concerns a resource, by the number that the gateway gave it.
+     * Selects the records of one resource by its handle.
      *
-     * @param handle of the resource, from 0
-     * @return this
+     * @param handle the number that the gateway assigned to the resource
+     * @return this builder
+     * @throws IllegalArgumentException if the handle is negative
      */
     public Replay handle(final int handle) {
         filter.handle(handle);
@@ -66,10 +67,10 @@ public final class Replay {
     }
 
     /**
-     * Learns no names of resources: of millions of them that takes time and memory. {@link JournalReader#resource} tells
-     * none then, and what is wanted of one resource is asked for by its {@link #handle}.
+     * Skips loading resource names, which saves time and memory when there are millions. {@link JournalReader#resource}
+     * then cannot resolve handles, and a resource must be selected with {@link #handle(int)}.
      *
-     * @return this
+     * @return this builder
      */
     public Replay nameless() {
         isNameless = true;
@@ -77,11 +78,12 @@ public final class Replay {
     }
 
     /**
-     * Only fences, writes and refused requests whose token is in a range.
+     * Selects the fences, writes and refusals in a token range.
      *
-     * @param from lowest token
-     * @param to highest token
-     * @return this
+     * @param from the lowest token
+     * @param to the highest token
+     * @return this builder
+     * @throws IllegalArgumentException if {@code from} is greater than {@code to}
      */
     public Replay tokens(final long from, final long to) {
         filter.tokens(from, to);
@@ -89,12 +91,13 @@ public final class Replay {
     }
 
     /**
-     * Only records in a range of positions. What stands before is skipped without being read where the journal's segments
-     * allow it; what stands behind is never read.
+     * Selects a range of positions. Earlier segments are skipped where possible, and reading stops at the end of the
+     * range.
      *
-     * @param from first position, from 1
-     * @param to last position; {@link Long#MAX_VALUE} for no end
-     * @return this
+     * @param from the first position, from 1
+     * @param to the last position, or {@link Long#MAX_VALUE} for no limit
+     * @return this builder
+     * @throws IllegalArgumentException if {@code from} is greater than {@code to}
      */
     public Replay positions(final long from, final long to) {
         filter.positions(from, to);
@@ -102,12 +105,13 @@ public final class Replay {
     }
 
     /**
-     * Only records appended in a range of time, by the clock of the gateway's machine, which is for people: it may have
-     * jumped between two generations.
+     * Selects the records appended in a time range. Timestamps come from the gateway's wall clock, which may jump
+     * between generations.
      *
-     * @param from earliest time
-     * @param to latest time
-     * @return this
+     * @param from the earliest time
+     * @param to the latest time
+     * @return this builder
+     * @throws IllegalArgumentException if {@code from} is greater than {@code to}
      */
     public Replay times(final Instant from, final Instant to) {
         filter.times(nanoseconds(from), nanoseconds(to));
@@ -121,10 +125,10 @@ public final class Replay {
     }
 
     /**
-     * Only records of some kinds.
+     * Selects records by kind.
      *
-     * @param kinds that are wanted
-     * @return this
+     * @param kinds the kinds to include
+     * @return this builder
      */
     public Replay kinds(final RecordView.Kind... kinds) {
         filter.kinds(kinds);
@@ -132,12 +136,11 @@ public final class Replay {
     }
 
     /**
-     * Goes on where another reader of this journal stopped. If the journal does not hold the record any more that was the
-     * last one then, but another one, {@link JournalReader#poll} throws {@link JournalCorruptException}: history was
-     * rewritten.
+     * Resumes after the last record that another reader read. If that record has since been replaced, opening or
+     * polling the reader throws {@link JournalCorruptException}.
      *
-     * @param mark that {@link JournalReader#mark()} gave
-     * @return this
+     * @param mark a result of {@link JournalReader#mark()}
+     * @return this builder
      */
     public Replay after(final JournalMark mark) {
         this.mark = mark;
@@ -145,13 +148,13 @@ public final class Replay {
     }
 
     /**
-     * The directory is a copy that was made while the gateway wrote. Its end may be torn anywhere, which then is no
-     * corruption but told by {@link JournalReader#cut()}: what is whole before that is read.
-     * A copy during which retention was at work may lack what that removed, and looks torn there.
-     * A copy during which the gateway wrote a new checkpoint may lack both, the old one and the new one: {@link #open} says
-     * so, and the copy is to be made again.
+     * Treats the directory as a copy taken while the gateway was writing. The reader stops at an incomplete tail and
+     * reports it through {@link JournalReader#cut()} instead of throwing.
      *
-     * @return this
+     * <p>A copy taken during retention may lack segments and appear to end there. A copy taken while the checkpoint was
+     * being replaced may have no checkpoint; {@link #open()} then fails, and a new copy is needed.
+     *
+     * @return this builder
      */
     public Replay copy() {
         isCopy = true;
@@ -159,11 +162,13 @@ public final class Replay {
     }
 
     /**
-     * Opens the journal; changes nothing in it.
+     * Opens the journal read-only.
      *
-     * @return the reader, before the first record
-     * @throws JournalForeignException if this is no journal, or one of another version
-     * @throws JournalCorruptException if its fence log is damaged
+     * @return a reader positioned before the first selected record; the caller must close it
+     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws JournalCorruptException if the fence log is damaged or the mark no longer matches
+     * @throws JournalTrimmedException if retention has removed the record after the mark
+     * @throws java.io.UncheckedIOException if a file cannot be read
      */
     public JournalReader open() {
         return open(SystemNanoClock.INSTANCE);

@@ -6,9 +6,9 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 
 /**
- * Reads records by their locator from the files of any segment. It may wait for the disk, so it is nothing for the line.
+ * Internal: reads records by locator from any segment. It may block on disk I/O, so the event loop must not use it.
  *
- * <p>One thread; allocates only when it first reads in a segment, whose file it then keeps open.
+ * <p>Not thread-safe. Allocates only on the first read of a segment, whose file it keeps open.
  */
 public final class StoredRecords implements AutoCloseable {
     private final SegmentReads segments;

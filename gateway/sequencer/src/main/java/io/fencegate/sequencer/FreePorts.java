@@ -11,11 +11,10 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
- * Finds UDP ports that nobody uses, below the range from which the system hands out its own, so that no other program
- * is given one of them in between. Until they are used they are free to everybody, so processes that look at the same time
- * look in different places.
+ * Internal: finds unused UDP ports below the usual ephemeral range. The ports are not reserved, so each process starts
+ * its search at a different port to make collisions unlikely.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class FreePorts {
     private static final int PORT_MIN = 12_000;

@@ -7,24 +7,23 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/**
- * What a node's threads do when there is nothing to do.
- *
- * <p>Immutable; any thread.
- */
+/** How a sequencer node's threads wait when they have no work. */
 public enum IdleMode {
-    /** Sleep a millisecond: next to no processor time, and some milliseconds more for every answer. */
+    /** Sleeps for 1 ms. Uses little CPU time, but adds several milliseconds to each response. */
     SLEEP(() -> new SleepingMillisIdleStrategy(1)),
-    /** Spin, yield, then sleep ever longer, up to a millisecond. */
+    /** Spins, yields, then sleeps for increasing periods of up to 1 ms. */
     BACKOFF(BackoffIdleStrategy::new),
 
-    /** Sleep until a datagram or another thread brings work. Backs off where Aeron's settings name other receive endpoints. */
+    /**
+     * Sleeps until a datagram or another thread brings work. Falls back to {@link #BACKOFF} if Aeron is configured with
+     * custom receive endpoints.
+     */
     WAKE(BackoffIdleStrategy::new),
 
-    /** Yield and never sleep: keeps four cores busy. */
+    /** Yields without sleeping, which keeps four cores busy. */
     YIELD(YieldingIdleStrategy::new),
 
-    /** Never give the core away: driver, archive, consensus module and service need a core each. */
+    /** Busy-spins. The media driver, archive, consensus module and service each need a core. */
     SPIN(BusySpinIdleStrategy::new);
 
     private final Supplier<IdleStrategy> strategies;

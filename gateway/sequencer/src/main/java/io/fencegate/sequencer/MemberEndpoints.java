@@ -4,26 +4,36 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * Where one member of the sequencer listens: five UDP ports of one host. Clients use the first; the others are between
- * the members and belong on a private network.
+ * The host and five UDP ports of a sequencer member. Clients use the ingress port. The others carry traffic between
+ * members and belong on a private network.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param host name or address that every member and client can resolve
- * @param ingressPort for the clients' commands, 1 to 65535
- * @param consensusPort for votes and heartbeats
- * @param logPort for the log that followers record
- * @param catchupPort for a follower that catches up
- * @param archivePort for the archive's requests and responses, and for log replication
+ * @param host a host name or address that all members and clients can resolve
+ * @param ingressPort the port for client commands
+ * @param consensusPort the port for votes and heartbeats
+ * @param logPort the port on which a follower receives the log
+ * @param catchupPort the port for follower catch-up
+ * @param archivePort the port for archive control and log replication
  */
 public record MemberEndpoints(
         String host, int ingressPort, int consensusPort, int logPort, int catchupPort, int archivePort) {
-    /** Ports that a member needs. */
+    /** The number of ports that each member needs. */
     public static final int PORTS = 5;
 
     private static final int PORT_MAX = 65_535;
 
-    /** Checks host and ports. */
+    /**
+     * Creates the endpoints without resolving the host.
+     *
+     * @param host a host name or address that all members and clients can resolve
+     * @param ingressPort the port for client commands
+     * @param consensusPort the port for votes and heartbeats
+     * @param logPort the port on which a follower receives the log
+     * @param catchupPort the port for follower catch-up
+     * @param archivePort the port for archive control and log replication
+     * @throws IllegalArgumentException if the host is malformed, a port is outside 1 to 65535, or two ports are equal
+     */
     public MemberEndpoints {
         if (host == null || host.isEmpty() || !host.chars().allMatch(MemberEndpoints::isOfHost)) {
             throw new IllegalArgumentException("invalid host name or address: host=" + host);
@@ -42,22 +52,22 @@ public record MemberEndpoints(
     }
 
     /**
-     * Five ports in a row.
+     * Creates endpoints on five consecutive ports.
      *
-     * @param host name or address
-     * @param portBase the first port
+     * @param host a host name or address that all members and clients can resolve
+     * @param portBase the first port, used for ingress
      * @return the endpoints
-     * @throws IllegalArgumentException if host or ports are out of range
+     * @throws IllegalArgumentException if the host is malformed or a port is outside 1 to 65535
      */
     public static MemberEndpoints of(final String host, final int portBase) {
         return new MemberEndpoints(host, portBase, portBase + 1, portBase + 2, portBase + 3, portBase + 4);
     }
 
     /**
-     * What a client of the cluster connects to.
+     * Formats the ingress endpoints for a client.
      *
-     * @param members in the order of their ids
-     * @return {@code 0=host:port,1=host:port…}
+     * @param members all members, ordered by member ID
+     * @return a list of the form {@code 0=host:port,1=host:port}
      */
     public static String ingressEndpoints(final List<MemberEndpoints> members) {
         final StringJoiner endpoints = new StringJoiner(",");

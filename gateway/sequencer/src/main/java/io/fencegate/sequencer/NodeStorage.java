@@ -3,26 +3,39 @@ package io.fencegate.sequencer;
 import java.nio.file.Path;
 
 /**
- * Where a node keeps what, and what it survives.
+ * The directories and durability of a sequencer node.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param directory of the node: log, snapshots, votes; it must not be shared and must outlive the process
- * @param aeronDirectory of the node's media driver: volatile, best in memory; emptied at start and removed at close
- * @param fileSyncLevel 0: the page cache of a majority; 1: synced data; 2: synced data and metadata
- * @param segmentLength of the files of the log, in bytes: a power of two, 1 MiB to 1 GiB; the log is purged by whole files
+ * @param directory the persistent directory for this node's log, snapshots and votes; it must not be shared
+ * @param aeronDirectory the media driver's directory, preferably in memory; emptied at start-up and removed on close
+ * @param fileSyncLevel 0 for the page cache only, which does not survive power loss; 1 to sync data; 2 to sync data and
+ *     metadata
+ * @param segmentLength the size of a log segment in bytes, a power of two from 1 MiB to 1 GiB; the log is purged in
+ *     whole segments
  */
 public record NodeStorage(Path directory, Path aeronDirectory, int fileSyncLevel, int segmentLength) {
-    /** Length of a file of the log, unless said otherwise. */
+    /** The default segment size: 16 MiB. */
     public static final int SEGMENT_LENGTH_DEFAULT = 16 << 20;
 
-    /** Shortest file of the log: one term of it. */
+    /** The minimum segment size: 1 MiB, the length of one term buffer. */
     public static final int SEGMENT_LENGTH_MIN = 1 << 20;
 
     private static final int SEGMENT_LENGTH_MAX = 1 << 30;
     private static final int FILE_SYNC_LEVEL_MAX = 2;
 
-    /** Checks the values and makes the paths absolute. */
+    /**
+     * Creates a storage configuration and makes its paths absolute.
+     *
+     * @param directory the persistent directory for this node's log, snapshots and votes; it must not be shared
+     * @param aeronDirectory the media driver's directory, preferably in memory; emptied at start-up and removed on
+     *     close
+     * @param fileSyncLevel 0 for the page cache only, which does not survive power loss; 1 to sync data; 2 to sync data
+     *     and metadata
+     * @param segmentLength the size of a log segment in bytes, a power of two from 1 MiB to 1 GiB; the log is purged in
+     *     whole segments
+     * @throws IllegalArgumentException if a value is invalid or the directories overlap
+     */
     public NodeStorage {
         directory = directory.toAbsolutePath().normalize();
         aeronDirectory = aeronDirectory.toAbsolutePath().normalize();
@@ -43,12 +56,15 @@ public record NodeStorage(Path directory, Path aeronDirectory, int fileSyncLevel
     }
 
     /**
-     * Files of the usual length.
+     * Creates a storage configuration with the default segment size.
      *
-     * @param directory of the node
-     * @param aeronDirectory of its media driver
-     * @param fileSyncLevel 0, 1 or 2
-     * @return the storage
+     * @param directory the persistent directory for this node's log, snapshots and votes; it must not be shared
+     * @param aeronDirectory the media driver's directory, preferably in memory; emptied at start-up and removed on
+     *     close
+     * @param fileSyncLevel 0 for the page cache only, which does not survive power loss; 1 to sync data; 2 to sync data
+     *     and metadata
+     * @return the configuration
+     * @throws IllegalArgumentException if the sync level is invalid or the directories overlap
      */
     public static NodeStorage of(final Path directory, final Path aeronDirectory, final int fileSyncLevel) {
         return new NodeStorage(directory, aeronDirectory, fileSyncLevel, SEGMENT_LENGTH_DEFAULT);

@@ -4,41 +4,37 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/**
- * The threads of a node, in the order in which cores are given to them: those that clients wait for come first.
- *
- * <p>Immutable; any thread.
- */
+/** The threads of a sequencer node in the order that cores are assigned, latency-critical threads first. */
 public enum NodeThread {
-    /** Moves the node's messages. */
+    /** The Aeron media driver, which sends and receives messages. */
     DRIVER,
-    /** Writes the log. */
+    /** The Aeron archive, which writes the log. */
     ARCHIVE,
-    /** Agrees on the log with the other nodes. */
+    /** The consensus module, which runs Raft. */
     CONSENSUS,
-    /** Decides about leases. */
+    /** The lease state machine. */
     SERVICE,
-    /** Looks after snapshots, log and credentials. */
+    /** Maintenance: snapshots, log purging and credential reloads. */
     UPKEEP,
     /** Copies the leader's log to a node that has none. */
     COPY,
-    /** Looks up the members' names. */
+    /** Resolves the members' host names. */
     LOOKUP;
 
-    /** How they are called, in this order. */
+    /** The {@linkplain #label() labels} of all threads, in declaration order. */
     public static final List<String> LABELS =
             Stream.of(values()).map(NodeThread::label).toList();
 
-    /** How a setting calls it. @return in small letters */
+    /** {@return the lower-case name used in settings} */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * The name under which the system shows the thread: not longer than the 15 letters of {@code top -H}.
+     * Returns the thread's name, which fits the 15 characters shown by {@code top -H}.
      *
-     * @param memberId of the node
-     * @return the thread's name
+     * @param memberId the node's member ID
+     * @return a name such as {@code seq-0-driver}
      */
     public String nameOf(final int memberId) {
         return "seq-" + memberId + "-" + label();

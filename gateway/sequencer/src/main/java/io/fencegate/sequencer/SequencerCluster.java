@@ -21,9 +21,11 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * A whole sequencer of one or more nodes in this process, for a laptop: it has a majority as long as the process lives.
+ * A complete sequencer cluster in one process, for development and tests. Launching does not wait for an election; call
+ * {@link #awaitLeader}. The overloads that take a directory use {@link SequencerConfig#embedded}, whose log does not
+ * survive power loss.
  *
- * <p>Launch and close from one thread; the accessors may be called by any.
+ * <p>Launch and close it on one thread. Any thread may call the accessors.
  */
 public final class SequencerCluster implements AutoCloseable {
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -37,14 +39,14 @@ public final class SequencerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster on ports of this machine that are free.
+     * Starts a cluster on free localhost ports.
      *
-     * @param members how many: 1, 3 or 5
-     * @param directory of the cluster; what it holds is carried on
-     * @param keyFile where the nodes find the keys of the seals
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has the directory
+     * @param members the number of nodes: 1, 3 or 5
+     * @param directory the cluster's data directory; existing state is recovered
+     * @param keyFile the source of the seal keys
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(
             final int members, final Path directory, final SealKey.Source keyFile, final StopListener listener) {
@@ -52,15 +54,15 @@ public final class SequencerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster on ports of this machine that are free, with its media drivers' buffers in a given place.
+     * Starts a cluster on free localhost ports, with a given location for its media drivers.
      *
-     * @param members how many: 1, 3 or 5
-     * @param directory of the cluster; what it holds is carried on
-     * @param aeronDirectory path to which each node's number is added, best in memory
-     * @param keyFile where the nodes find the keys of the seals
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has the directory
+     * @param members the number of nodes: 1, 3 or 5
+     * @param directory the cluster's data directory; existing state is recovered
+     * @param aeronDirectory the path prefix of the media driver directories, preferably in memory
+     * @param keyFile the source of the seal keys
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(
             final int members,
@@ -74,16 +76,16 @@ public final class SequencerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster on ports of this machine that are free, with a say in whom it lets in.
+     * Starts a cluster on free localhost ports, with login settings and a session limit.
      *
-     * @param members how many: 1, 3 or 5
-     * @param directory of the cluster; what it holds is carried on
-     * @param aeronDirectory path to which each node's number is added, best in memory
-     * @param keyFile where the nodes find the keys of the seals
-     * @param admission whom every node lets in
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has the directory
+     * @param members the number of nodes: 1, 3 or 5
+     * @param directory the cluster's data directory; existing state is recovered
+     * @param aeronDirectory the path prefix of the media driver directories, preferably in memory
+     * @param keyFile the source of the seal keys
+     * @param admission the login settings and session limit of every node
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(
             final int members,
@@ -99,14 +101,14 @@ public final class SequencerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster on given ports.
+     * Starts a cluster on the given endpoints.
      *
-     * @param members where each node listens
-     * @param directory of the cluster; what it holds is carried on
-     * @param keyFile where the nodes find the keys of the seals
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has the directory
+     * @param members the endpoints of all nodes, ordered by member ID
+     * @param directory the cluster's data directory; existing state is recovered
+     * @param keyFile the source of the seal keys
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(
             final List<MemberEndpoints> members,
@@ -117,25 +119,25 @@ public final class SequencerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts every node of a cluster.
+     * Starts a cluster from explicit node configurations.
      *
-     * @param configs of the nodes, in the order of their ids
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has one of the directories
+     * @param configs the configurations of all nodes, ordered by member ID
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(final List<SequencerConfig> configs, final StopListener listener) {
         return launch(configs, UnaryOperator.identity(), listener);
     }
 
     /**
-     * Starts every node of a cluster, with a say in how its threads idle.
+     * Starts a cluster with custom idle strategies.
      *
-     * @param configs of the nodes, in the order of their ids
-     * @param idling makes of a thread's configured strategy the one that it idles by; called for each thread
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has one of the directories
+     * @param configs the configurations of all nodes, ordered by member ID
+     * @param idling called for each thread to wrap or replace its configured idle strategy
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(
             final List<SequencerConfig> configs,
@@ -145,15 +147,14 @@ public final class SequencerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts every node of a cluster that hosts another service than the lease table, and is the same in all else: what
-     * the cluster itself costs can be seen by it.
+     * Internal: starts a cluster that hosts another service instead of the lease table, as a benchmark baseline.
      *
-     * @param configs of the nodes, in the order of their ids
-     * @param services makes a new service for each node
-     * @param idling makes of a thread's configured strategy the one that it idles by; called for each thread
-     * @param listener told when a node stops by itself
-     * @return the cluster, running, maybe without a leader yet
-     * @throws SequencerInUseException if another process has one of the directories
+     * @param configs the configurations of all nodes, ordered by member ID
+     * @param services creates one service for each node
+     * @param idling called for each thread to wrap or replace its configured idle strategy
+     * @param listener notified when a node fails
+     * @return the running cluster, possibly without a leader yet; the caller must close it
+     * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launchHosting(
             final List<SequencerConfig> configs,
@@ -194,25 +195,21 @@ public final class SequencerCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * What a client connects to.
-     *
-     * @return {@code 0=host:port,1=host:port…}
-     */
+    /** {@return the endpoints that clients connect to, in the form {@code 0=host:port,1=host:port}} */
     public String ingressEndpoints() {
         return MemberEndpoints.ingressEndpoints(members);
     }
 
-    /** The nodes. @return all of them, in the order of their ids */
+    /** {@return an unmodifiable list of the nodes, ordered by member ID} */
     public List<SequencerNode> nodes() {
         return List.copyOf(nodes);
     }
 
     /**
-     * Waits for a leader that answers commands: a new cluster is founded first.
+     * Blocks until the cluster has a leader and is bootstrapped, so that it can process commands.
      *
-     * @param timeoutMs how long at most, in milliseconds
-     * @return false if there is none in time
+     * @param timeoutMs the maximum wait in milliseconds
+     * @return true if there is such a leader; false on timeout or interruption, which leaves the interrupt status set
      */
     public boolean awaitLeader(final long timeoutMs) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
@@ -226,6 +223,7 @@ public final class SequencerCluster implements AutoCloseable {
         return true;
     }
 
+    /** Stops all nodes, ignoring errors while closing. Their data directories are kept. */
     @Override
     public void close() {
         for (int i = nodes.size() - 1; i >= 0; i--) {

@@ -13,19 +13,18 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 
 /**
- * Everything that one node of the sequencer needs to know. Limits, tick and number of members decide answers:
- * the cluster is founded with the first leader's, and a node with others stops. Which keys are live is in the log, too, and
- * a node stops that does not have them.
+ * The configuration of a {@link SequencerNode}. The first leader fixes the cluster's initial lease limits, tick
+ * interval and member count. A node stops if its values differ, or if it lacks a seal key that the cluster uses.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param memberId of this node, from 0
- * @param members where every node listens, in the order of their ids: 1, 3 or 5
- * @param storage where this node keeps what
- * @param timings by which the node lives
- * @param load what it may take of its machine
- * @param leases what decides answers, and where the node finds its keys
- * @param upkeep when it takes snapshots, and by which bounds it is ready
+ * @param memberId this node's index in {@code members}, from 0
+ * @param members the endpoints of all 1, 3 or 5 nodes, ordered by member ID
+ * @param storage the node's directories and durability
+ * @param timings the heartbeat, election, session and tick timings
+ * @param load the threading, login settings and session limit
+ * @param leases the initial lease limits and the seal keys
+ * @param upkeep the snapshot interval and readiness thresholds
  */
 public record SequencerConfig(
         int memberId,
@@ -38,32 +37,44 @@ public record SequencerConfig(
     private static final int MEMBERS_MAX = 5;
 
     /**
-     * What a node may take of its machine.
+     * The threading, login settings and session limit of a node.
      *
-     * <p>Immutable; any thread.
+     * <p>Immutable.
      *
-     * @param idleMode of the node's threads
-     * @param admission whom it lets in, and how many at once
-     * @param threads makes each of the node's threads, to pin them for example
+     * @param idleMode how the threads wait for work
+     * @param admission the login settings and session limit
+     * @param threads supplies a factory for each thread, for example to pin it to a core
      */
     public record Load(IdleMode idleMode, Admission admission, Function<NodeThread, ThreadFactory> threads) {
         /**
-         * Lets everybody in, on threads that run wherever the system puts them.
+         * Creates settings with unpinned threads and no login.
          *
-         * @param idleMode of the node's threads
-         * @param sessionsMax clients connected at once, 1 to 10000
+         * @param idleMode how the threads wait for work
+         * @param sessionsMax the maximum number of concurrent sessions, 1 to 10,000
+         * @throws IllegalArgumentException if a value is out of range
          */
         public Load(final IdleMode idleMode, final int sessionsMax) {
             this(idleMode, Admission.anonymous(sessionsMax), thread -> Thread::new);
         }
 
-        /** How many clients are let in at once. @return 1 to 10000 */
+        /** {@return the maximum number of concurrent sessions} */
         public int sessionsMax() {
             return admission.sessionsMax();
         }
     }
 
-    /** Checks the values and freezes the list. */
+    /**
+     * Creates a configuration and copies the member list.
+     *
+     * @param memberId this node's index in {@code members}, from 0
+     * @param members the endpoints of all 1, 3 or 5 nodes, ordered by member ID
+     * @param storage the node's directories and durability
+     * @param timings the heartbeat, election, session and tick timings
+     * @param load the threading, login settings and session limit
+     * @param leases the initial lease limits and the seal keys
+     * @param upkeep the snapshot interval and readiness thresholds
+     * @throws IllegalArgumentException if there are not 1, 3 or 5 members, or the member ID is out of range
+     */
     public SequencerConfig {
         members = List.copyOf(members);
         check(members.size() <= MEMBERS_MAX && members.size() % 2 == 1, "members", members.size(), "1, 3 or 5");
@@ -71,14 +82,16 @@ public record SequencerConfig(
     }
 
     /**
-     * A node on a host of its own: what it says is synced to disk on a majority before it is said.
+     * Creates the configuration for a node on its own host. When all nodes use it, each command is synced to disk on a
+     * majority before the response is sent.
      *
-     * @param memberId of this node, from 0
-     * @param members where every node listens
-     * @param directory of this node
-     * @param aeronDirectory of its media driver
-     * @param keyFile where each node finds its keys
+     * @param memberId this node's index in {@code members}, from 0
+     * @param members the endpoints of all 1, 3 or 5 nodes, ordered by member ID
+     * @param directory the node's data directory
+     * @param aeronDirectory the media driver's directory, emptied at start-up
+     * @param keyFile the source of the seal keys
      * @return the configuration
+     * @throws IllegalArgumentException if the member count or ID is invalid, or the directories overlap
      */
     public static SequencerConfig deployed(
             final int memberId,
@@ -97,13 +110,14 @@ public record SequencerConfig(
     }
 
     /**
-     * The nodes of a cluster within one process: they survive the process, not the machine's power.
+     * Creates the configurations for a cluster in one process. Its log survives a process crash, but not power loss.
      *
-     * @param members where every node listens
-     * @param directory under which each node gets one of its own
-     * @param aeronDirectory path to which each node's number is added
-     * @param keyFile where each node finds its keys
-     * @return a configuration for each node, in the order of their ids
+     * @param members the endpoints of all 1, 3 or 5 nodes, ordered by member ID
+     * @param directory the parent of the nodes' data directories
+     * @param aeronDirectory the path prefix of the media driver directories; each node appends {@code -node} and its ID
+     * @param keyFile the source of the seal keys
+     * @return one configuration per node, ordered by member ID
+     * @throws IllegalArgumentException if the member count is invalid or the directories overlap
      */
     public static List<SequencerConfig> embedded(
             final List<MemberEndpoints> members,
@@ -128,20 +142,20 @@ public record SequencerConfig(
     }
 
     /**
-     * The same with other storage.
+     * Returns a copy with different storage settings.
      *
-     * @param other storage
-     * @return a copy
+     * @param other the new storage settings
+     * @return the modified copy
      */
     public SequencerConfig withStorage(final NodeStorage other) {
         return new SequencerConfig(memberId, members, other, timings, load, leases, upkeep);
     }
 
     /**
-     * The same on other threads.
+     * Returns a copy with different thread factories.
      *
-     * @param other makes each of them; the node names them
-     * @return a copy
+     * @param other supplies a factory for each thread; the node names the threads
+     * @return the modified copy
      */
     public SequencerConfig withThreads(final Function<NodeThread, ThreadFactory> other) {
         final Load otherLoad = new Load(load.idleMode(), load.admission(), other);
@@ -149,10 +163,10 @@ public record SequencerConfig(
     }
 
     /**
-     * The same with another way of idling.
+     * Returns a copy with a different idle mode.
      *
-     * @param other what the node's threads do without work
-     * @return a copy
+     * @param other the new idle mode
+     * @return the modified copy
      */
     public SequencerConfig withIdleMode(final IdleMode other) {
         final Load otherLoad = new Load(other, load.admission(), load.threads());
@@ -160,11 +174,11 @@ public record SequencerConfig(
     }
 
     /**
-     * The same with other first limits. A node stops where they are not those that the cluster was founded with; those that a
-     * command changed since are in the log.
+     * Returns a copy with different initial lease limits. They must equal those that the cluster was bootstrapped with,
+     * even after a command has changed the limits in effect.
      *
-     * @param other limits, the same on every node
-     * @return a copy
+     * @param other the initial limits, identical on every node
+     * @return the modified copy
      */
     public SequencerConfig withLimits(final LeaseLimits other) {
         final LeaseSettings otherLeases = new LeaseSettings(other, leases.keyFile());
@@ -172,10 +186,10 @@ public record SequencerConfig(
     }
 
     /**
-     * The same with other clients let in.
+     * Returns a copy with different admission settings.
      *
-     * @param other admission
-     * @return a copy
+     * @param other the new login settings and session limit
+     * @return the modified copy
      */
     public SequencerConfig withAdmission(final Admission other) {
         final Load otherLoad = new Load(load.idleMode(), other, load.threads());
@@ -183,21 +197,21 @@ public record SequencerConfig(
     }
 
     /**
-     * The same with other upkeep.
+     * Returns a copy with different maintenance settings.
      *
-     * @param other upkeep
-     * @return a copy
+     * @param other the new snapshot interval and readiness thresholds
+     * @return the modified copy
      */
     public SequencerConfig withUpkeep(final UpkeepConfig other) {
         return new SequencerConfig(memberId, members, storage, timings, load, leases, other);
     }
 
-    /** Directory of this node. @return absolute */
+    /** {@return the absolute path of the node's data directory} */
     public Path directory() {
         return storage.directory();
     }
 
-    /** Directory of this node's media driver. @return absolute */
+    /** {@return the absolute path of the node's media driver directory} */
     public Path aeronDirectory() {
         return storage.aeronDirectory();
     }

@@ -1,10 +1,6 @@
 package io.fencegate.sequencer;
 
-/**
- * A directory of this node belongs to a process that lives.
- *
- * <p>Immutable; any thread.
- */
+/** Thrown when another running node or media driver is using one of a node's directories. */
 public final class SequencerInUseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

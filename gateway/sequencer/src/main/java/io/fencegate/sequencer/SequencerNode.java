@@ -40,10 +40,10 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * One running node of the sequencer: media driver, archive, consensus module, the lease table, and their upkeep, in this process and
- * on threads of their own.
+ * One sequencer node running in this process. It starts its own media driver, archive, consensus module, lease state
+ * machine and maintenance threads.
  *
- * <p>Launch and close from one thread; the accessors may be called by any.
+ * <p>Launch and close it on one thread. Any thread may call the accessors.
  */
 public final class SequencerNode implements AutoCloseable {
     private static final long FAREWELL_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
@@ -82,15 +82,17 @@ public final class SequencerNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node. It returns when the node runs, which is before the cluster has a leader, and, unless the node is its
-     * whole cluster, before it has heard the others.
+     * Starts a node without waiting for the other members or for an election. Use {@link #readiness()} to find out when
+     * it is serving.
      *
-     * @param config of the node
-     * @param listener told when the node stops by itself
-     * @return the node
-     * @throws SequencerInUseException if another process has one of its directories
-     * @throws IllegalArgumentException if a directory is not what it should be
-     * @throws RuntimeException if a part does not start; the parts that had started are closed
+     * @param config the node's configuration
+     * @param listener notified when the node fails
+     * @return the running node; the caller must close it
+     * @throws SequencerInUseException if one of its directories is in use
+     * @throws DamagedFileException if a stored file is corrupt or missing
+     * @throws IllegalArgumentException if a directory belongs to another member, is incomplete or contains unrelated
+     *     files
+     * @throws RuntimeException if a component fails to start; those already started are closed
      */
     public static SequencerNode launch(final SequencerConfig config, final StopListener listener) {
         return launch(config, UnaryOperator.identity(), listener);
@@ -157,12 +159,12 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    /** Who this node is. @return its number in the cluster */
+    /** {@return this node's member ID, counted from 0} */
     public int memberId() {
         return config.memberId();
     }
 
-    /** Whether this node believes that it leads; another may know better. @return false for a follower or candidate */
+    /** {@return whether this node considers itself the leader, which may be out of date during a partition} */
     public boolean isLeader() {
         final ConsensusModule module = consensusModule;
         if (module == null) {
@@ -172,7 +174,7 @@ public final class SequencerNode implements AutoCloseable {
         return !role.isClosed() && Cluster.Role.get(role.get()) == Cluster.Role.LEADER;
     }
 
-    /** The leadership term that this node is in; each election begins another. @return the term, below 0 before the first */
+    /** {@return the current Raft leadership term, or a negative value before the first term and after closing} */
     public long leadershipTerm() {
         final ConsensusModule module = consensusModule;
         if (module == null) {
@@ -182,27 +184,38 @@ public final class SequencerNode implements AutoCloseable {
         return term.isClosed() ? Aeron.NULL_VALUE : term.get();
     }
 
-    /** Whether this node serves. @return as of its last look at itself */
+    /** {@return the result of the node's latest readiness check} */
     public Readiness readiness() {
         return upkeep.readiness();
     }
 
-    /** What this node has of the log, and of snapshots. @return as of its last look, at most about a second ago */
+    /**
+     * Internal: returns the positions of this node's log and snapshots.
+     *
+     * @return the latest sample, by default at most about a second old
+     */
     public LogExtent log() {
         return upkeep.log();
     }
 
-    /** What this node counted since the launch. @return the live counters */
+    /**
+     * Internal: returns the state machine's counters.
+     *
+     * @return the live counters
+     */
     public SequencerCounters counters() {
         return hosted.counters();
     }
 
-    /** Errors of the node's parts, without warnings. @return their count since the launch */
+    /** {@return the number of errors in the node's components since launch, excluding warnings} */
     public long errors() {
         return errors.count();
     }
 
-    /** Ends in good order: the other nodes hear the end of a leader's log, and elect another one at once. */
+    /**
+     * Stops the node and releases its directories. If it is the leader, the followers see its log stream end and start
+     * an election without waiting for a timeout.
+     */
     @Override
     public void close() {
         isStopped.set(true);

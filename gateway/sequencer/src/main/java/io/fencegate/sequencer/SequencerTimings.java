@@ -1,18 +1,18 @@
 package io.fencegate.sequencer;
 
 /**
- * The times by which a node lives, all in milliseconds. They decide how fast the sequencer heals, never whether it is
- * safe.
+ * The intervals and timeouts of a sequencer node, in milliseconds. They affect recovery time but not safety.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param heartbeatIntervalMs between two heartbeats of the leader, at least 1
- * @param heartbeatTimeoutMs after which a silent leader is replaced, at least twice the interval
- * @param electionTimeoutMs after which a candidate tries again
- * @param startupCanvassMs for which a starting node waits for all members before a majority suffices, at least twice
- *     the heartbeat timeout
- * @param sessionTimeoutMs after which a silent client's session ends; its leases do not
- * @param tickMs of log time between two looks for expired leases and waits, 10 to 1000
+ * @param heartbeatIntervalMs the interval between leader heartbeats, at least 1
+ * @param heartbeatTimeoutMs the time after which a silent leader is replaced, at least twice the heartbeat interval
+ * @param electionTimeoutMs the time after which a candidate retries, at least 1
+ * @param startupCanvassMs how long a starting node waits for all members before a majority suffices, at least twice the
+ *     heartbeat timeout
+ * @param sessionTimeoutMs the time after which a silent client's session is closed, at least 1000; its leases are
+ *     unaffected
+ * @param tickMs the log time between checks for expired leases and waits, 10 to 1000
  */
 public record SequencerTimings(
         long heartbeatIntervalMs,
@@ -21,13 +21,25 @@ public record SequencerTimings(
         long startupCanvassMs,
         long sessionTimeoutMs,
         long tickMs) {
-    /** Shortest tick. */
+    /** The minimum tick interval in milliseconds. */
     public static final long TICK_MIN_MS = 10;
 
-    /** Longest tick: well below the 5 s that log time may go forward at once. */
+    /** The maximum tick interval in milliseconds, well below the 5 s by which log time can advance in one step. */
     public static final long TICK_MAX_MS = 1000;
 
-    /** Checks the times and their relations. */
+    /**
+     * Creates the timings, all in milliseconds.
+     *
+     * @param heartbeatIntervalMs the interval between leader heartbeats, at least 1
+     * @param heartbeatTimeoutMs the time after which a silent leader is replaced, at least twice the heartbeat interval
+     * @param electionTimeoutMs the time after which a candidate retries, at least 1
+     * @param startupCanvassMs how long a starting node waits for all members before a majority suffices, at least twice
+     *     the heartbeat timeout
+     * @param sessionTimeoutMs the time after which a silent client's session is closed, at least 1000; its leases are
+     *     unaffected
+     * @param tickMs the log time between checks for expired leases and waits, 10 to 1000
+     * @throws IllegalArgumentException if a value is out of range
+     */
     public SequencerTimings {
         check(heartbeatIntervalMs >= 1, "heartbeatIntervalMs", heartbeatIntervalMs, "at least 1");
         check(
@@ -45,12 +57,12 @@ public record SequencerTimings(
         check(tickMs >= TICK_MIN_MS && tickMs <= TICK_MAX_MS, "tickMs", tickMs, TICK_MIN_MS + " to " + TICK_MAX_MS);
     }
 
-    /** Times for nodes on hosts of their own. @return the times */
+    /** {@return the defaults for nodes on separate hosts, with a 5 s heartbeat timeout} */
     public static SequencerTimings deployed() {
         return new SequencerTimings(200, 5000, 1000, 10_000, 10_000, 100);
     }
 
-    /** Times for nodes that share one process. @return the times */
+    /** {@return the defaults for nodes in one process, with a 2 s heartbeat timeout} */
     public static SequencerTimings embedded() {
         return new SequencerTimings(100, 2000, 500, 4000, 10_000, 100);
     }

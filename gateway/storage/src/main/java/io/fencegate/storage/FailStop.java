@@ -1,14 +1,14 @@
 package io.fencegate.storage;
 
-/** Ends the process when something happened that should be impossible. */
+/** Handles a fatal gateway error, normally by ending the process. */
 @FunctionalInterface
 public interface FailStop {
     /**
-     * An agent of the gateway died, and the gateway with it. Called once per dead agent, on that agent's thread; nothing
-     * is answered any more. A {@link io.aeron.exceptions.TimeoutException} means that the media driver was lost.
+     * Reports that an agent has failed and the gateway can no longer serve. Called once per failed agent, on that
+     * agent's thread.
      *
-     * @param agent that died
-     * @param cause of its death
+     * @param agent the agent's name
+     * @param cause the error; a {@link io.aeron.exceptions.TimeoutException} means that the media driver was lost
      */
     void onFailure(String agent, Throwable cause);
 }

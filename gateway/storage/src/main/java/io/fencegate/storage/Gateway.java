@@ -47,10 +47,13 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * One running gateway: the line, the agent that admits clients, the agent that syncs, the one that prepares segments, the
- * one that replays, the one that looks for keys, and what they work on.
+ * A gateway running in this process. It checks fencing tokens and appends accepted writes to its journal. It starts its
+ * own threads and needs a running Aeron media driver.
  *
- * <p>Launch and close on one thread; getters on any.
+ * <p>With the default durability, an acknowledged write survives a process crash but not power loss; see
+ * {@link io.fencegate.storage.durability.Durability}.
+ *
+ * <p>Launch and close it on one thread. Any thread may call the getters.
  */
 public final class Gateway implements AutoCloseable {
     private static final long DRAIN_TIMEOUT_NS = 5_000_000_000L;
@@ -89,31 +92,35 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway whose journal has forgotten nothing, or is begun now.
+     * Starts a gateway with {@link Floor#NONE}, creating the journal if necessary. This does not guard against a lost
+     * or restored journal. For that, pass {@link Floor#UNTOLD} to {@link #launch(GatewayConfig, Floor, FailStop)},
+     * which also lists the exceptions.
      *
-     * @param config of the gateway; its media driver runs
-     * @param failStop ends the process when an agent dies
-     * @return the gateway
-     * @see #launch(GatewayConfig, Floor, FailStop)
+     * @param config the gateway's configuration
+     * @param failStop called when an agent fails
+     * @return the running gateway; the caller must close it
      */
     public static Gateway launch(final GatewayConfig config, final FailStop failStop) {
         return launch(config, Floor.NONE, failStop);
     }
 
     /**
-     * Starts a gateway and waits until it has recovered and serves.
+     * Starts a gateway and blocks until it has recovered its journal and is serving.
      *
-     * @param config of the gateway; its media driver runs
-     * @param floor that an operator tells where fences may be forgotten
-     * @param failStop ends the process when an agent dies
-     * @return the gateway
-     * @throws io.fencegate.journal.FloorMissingException if the journal is gone or a copy, and no floor is told
-     * @throws io.fencegate.journal.JournalInUseException if another gateway writes this journal
+     * @param config the gateway's configuration
+     * @param floor the token floor, {@link Floor#NONE} for a first start, or {@link Floor#UNTOLD} for a normal restart
+     * @param failStop called when an agent fails
+     * @return the running gateway; the caller must close it
+     * @throws io.fencegate.journal.FloorMissingException if the journal is missing or is a copy, and no floor is
+     *     specified
+     * @throws io.fencegate.journal.JournalInUseException if another writer has locked the journal
      * @throws io.fencegate.journal.recovery.JournalCorruptException if the journal is damaged
-     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is no journal
-     * @throws io.fencegate.storage.recovery.FenceLimitsException if the journal has more fences than the table has room for
-     * @throws io.fencegate.storage.recovery.SealKeyMissingException if the journal was sealed and there is no key
-     * @throws io.aeron.exceptions.AeronException if the media driver is not there or refuses an endpoint
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a usable journal
+     * @throws io.fencegate.storage.recovery.FenceLimitsException if the journal's fences do not fit in the fence table
+     * @throws io.fencegate.storage.recovery.SealKeyMissingException if the journal requires a seal key and none is
+     *     configured
+     * @throws io.aeron.exceptions.AeronException if the media driver is not running or rejects an endpoint
+     * @throws java.io.UncheckedIOException if the journal cannot be read or written
      */
     public static Gateway launch(final GatewayConfig config, final Floor floor, final FailStop failStop) {
         final Gateway gateway = new Gateway(config, floor, failStop);
@@ -126,19 +133,23 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    /** What was recovered at the start. @return the report */
+    /** {@return the result of recovery at start-up} */
     public RecoveryReport report() {
         return report;
     }
 
-    /** What the gateway counts. @return readable until the gateway is closed */
+    /**
+     * Internal: returns the live counters.
+     *
+     * @return the counters, readable until the gateway is closed
+     */
     public GatewayCounters counters() {
         return counters;
     }
 
     /**
-     * Answers the requests that were read, as far as their clients take the answers, then stops the line, then what it
-     * stands on; the journal is synced when it is closed. Again: nothing.
+     * Stops the gateway. Waits up to 5 seconds for pending responses to be sent, stops the threads, and syncs and
+     * closes the journal. Later calls do nothing.
      */
     @Override
     public void close() {

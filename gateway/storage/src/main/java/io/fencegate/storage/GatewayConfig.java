@@ -9,19 +9,21 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.session.SessionLimits;
 
 /**
- * Everything that a gateway is told. Frozen; opens nothing.
+ * The configuration of a {@link Gateway}.
  *
- * @param aeronDirectory of the media driver, which runs already
- * @param endpoints where clients reach the gateway
- * @param journal where and how it remembers
- * @param durability that an accepted write has when it is answered
- * @param fences what the fence table has room for
- * @param sessions what clients may take
- * @param threading how its threads wait
- * @param keys that verify seals, all of them, looked for once a second where there is one; the first one proves. None: the
- *     gateway trusts its clients
- * @param credentials of who may say hello and have records replayed, looked at once a second;
- *     {@link CredentialBook#NONE}: everybody may
+ * <p>Immutable. Creating a configuration opens no files or sockets.
+ *
+ * @param aeronDirectory the directory of a running media driver
+ * @param endpoints the endpoints that clients connect to
+ * @param journal the journal's configuration
+ * @param durability the failures that an acknowledged write survives
+ * @param fences the fence table's capacity and the payload limit
+ * @param sessions the session limits and timeouts
+ * @param threading the threads and their idle strategies
+ * @param keys the seal keys, reloaded every second if there are any; all verify seals and the first signs proofs.
+ *     Without keys the gateway trusts its clients
+ * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
+ *     disables login
  */
 public record GatewayConfig(
         String aeronDirectory,
@@ -33,7 +35,22 @@ public record GatewayConfig(
         Threading threading,
         SealKey.Source keys,
         Credentials credentials) {
-    /** Checks that nothing is missing. */
+    /**
+     * Creates a configuration.
+     *
+     * @param aeronDirectory the directory of a running media driver
+     * @param endpoints the endpoints that clients connect to
+     * @param journal the journal's configuration
+     * @param durability the failures that an acknowledged write survives
+     * @param fences the fence table's capacity and the payload limit
+     * @param sessions the session limits and timeouts
+     * @param threading the threads and their idle strategies
+     * @param keys the seal keys, reloaded every second if there are any; all verify seals and the first signs proofs.
+     *     Without keys the gateway trusts its clients
+     * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
+     *     disables login
+     * @throws IllegalArgumentException if an argument is null or the Aeron directory is blank
+     */
     public GatewayConfig {
         if (aeronDirectory == null || aeronDirectory.isBlank()) {
             throw new IllegalArgumentException("aeronDirectory is missing");
@@ -52,27 +69,33 @@ public record GatewayConfig(
     }
 
     /**
-     * The same gateway, where clients log in.
+     * Returns a copy with different credentials.
      *
-     * @param others credentials of who may
-     * @return a copy
+     * @param others the principals that may log in
+     * @return the modified copy
      */
     public GatewayConfig withCredentials(final Credentials others) {
         return new GatewayConfig(
                 aeronDirectory, endpoints, journal, durability, fences, sessions, threading, keys, others);
     }
 
-    /** The same with another table. @param limits of what it has room for @return a copy */
+    /**
+     * Returns a copy with different fence limits.
+     *
+     * @param limits the new limits
+     * @return the modified copy
+     */
     public GatewayConfig withFences(final FenceLimits limits) {
         return new GatewayConfig(
                 aeronDirectory, endpoints, journal, durability, limits, sessions, threading, keys, credentials);
     }
 
     /**
-     * Everything at its default: IPC only, {@code process} durability, shared threads, no key, nobody logs in.
+     * Creates the default configuration: IPC only, shared threading, no seal key and no login. Its durability is
+     * {@link Durability#PROCESS}, which does not survive power loss.
      *
-     * @param aeronDirectory of the media driver
-     * @param journal where and how it remembers
+     * @param aeronDirectory the directory of a running media driver
+     * @param journal the journal's configuration
      * @return the configuration
      */
     public static GatewayConfig of(final String aeronDirectory, final JournalConfig journal) {

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The distinct errors that a gateway survived, or died of, in a file beside those of its media driver, where any process of
- * the host can read them. A gateway that is closed takes its file with it; one that dies leaves it to the next one.
+ * Internal: the gateway's log of distinct errors, stored in the media driver's directory for other processes to read.
+ * Closing the gateway deletes the file; after a crash it remains until the next start.
  *
- * <p>Any thread; made and closed by the one that launches the gateway.
+ * <p>Thread-safe. Created and closed by the thread that launches the gateway.
  */
 public final class GatewayErrors implements ErrorHandler, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(GatewayErrors.class);

@@ -1,9 +1,9 @@
 package io.fencegate.storage;
 
-/** How a gateway's agents come to their work. Immutable; any thread. */
+/** How a gateway's background agents are scheduled. */
 public enum SchedulerMode {
-    /** One duty cycle, the line's, looks for the work of all agents that it feeds; their threads sleep until there is some. */
+    /** The event loop checks for background work and wakes the agents, which otherwise sleep. */
     SHARED,
-    /** Each agent looks for its own work: the line's thread runs nothing but the line, and wakes nobody. */
+    /** Each agent polls for its own work. The event loop does not wake the agents. */
     DEDICATED
 }

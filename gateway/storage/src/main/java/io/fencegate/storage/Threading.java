@@ -17,16 +17,18 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * How the gateway's threads wait: each agent has one, and asks for its strategy once. Immutable; any thread.
+ * The threads and idle strategies of a gateway. Each agent has its own thread and obtains its idle strategy once.
  *
- * @param mode who looks for the agents' work
- * @param sleepMaxNs after which an agent that nobody woke has a duty cycle all the same, for what it does by the clock; in
- *     nanoseconds, positive
- * @param line what the line does when nothing comes
- * @param sync what the agent that syncs does when nothing was appended
- * @param admission what the agents that admit clients, and replay, do when nobody asks
- * @param threads makes the threads; each has one of {@link #NAMES} before it starts
- * @param isWoken whether the event loop sleeps until it is woken; {@code line} then applies only where nobody can wake it
+ * <p>Immutable.
+ *
+ * @param mode how background agents are scheduled
+ * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
+ * @param line supplies the event loop's idle strategy
+ * @param sync supplies the sync agents' idle strategies
+ * @param admission supplies the idle strategies of the admission and replay agents
+ * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
+ * @param isWoken whether the event loop sleeps until woken; {@code line} then applies only when wake-ups are
+ *     unavailable
  */
 public record Threading(
         SchedulerMode mode,
@@ -36,12 +38,12 @@ public record Threading(
         Supplier<IdleStrategy> admission,
         ThreadFactory threads,
         boolean isWoken) {
-    /** Name of the line's thread. */
+    /** The name of the event loop's thread. */
     public static final String LINE = LineAgent.ROLE_NAME;
 
     /**
-     * Names of all threads, and the order in which cores are given to them: those that clients wait for come first. The one that
-     * admits clients runs the conductor of the gateway's Aeron client, too.
+     * The names of all threads in the order that cores are assigned, latency-critical threads first. The admission
+     * thread also runs the conductor of the gateway's Aeron client.
      */
     public static final List<String> NAMES = List.of(
             LINE,
@@ -57,7 +59,7 @@ public record Threading(
     /** As often as a full disk is asked for space again. */
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The line shares its core: when nothing comes it backs off, up to a millisecond, so that an idle gateway costs little. */
+    /** Threading for shared cores: an idle event loop backs off for up to 1 ms to save CPU time. */
     public static final Threading SHARED = new Threading(
             SchedulerMode.SHARED,
             SLEEP_MAX_NS,
@@ -66,11 +68,24 @@ public record Threading(
             () -> backoff(1000),
             Thread::new);
 
-    /** The line has a core of its own: it spins. */
+    /** Threading for a dedicated core: the event loop busy-spins. This does not pin it; see {@link #withThreads}. */
     public static final Threading DEDICATED =
             new Threading(() -> BusySpinIdleStrategy.INSTANCE, () -> backoff(100), () -> backoff(1000));
 
-    /** Checks every value. */
+    /**
+     * Creates a threading configuration.
+     *
+     * @param mode how background agents are scheduled
+     * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
+     * @param line supplies the event loop's idle strategy
+     * @param sync supplies the sync agents' idle strategies
+     * @param admission supplies the idle strategies of the admission and replay agents
+     * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
+     * @param isWoken whether the event loop sleeps until woken; {@code line} then applies only when wake-ups are
+     *     unavailable
+     * @throws NullPointerException if an argument is null
+     * @throws IllegalArgumentException if {@code sleepMaxNs} is not positive
+     */
     public Threading {
         Objects.requireNonNull(mode, "mode");
         Objects.requireNonNull(line, "line");
@@ -82,7 +97,18 @@ public record Threading(
         }
     }
 
-    /** Threads whose event loop polls; the parameters are the record's components. */
+    /**
+     * Creates a configuration whose event loop polls instead of waiting for wake-ups.
+     *
+     * @param mode how background agents are scheduled
+     * @param sleepMaxNs the longest an agent sleeps before it runs its timed work, in nanoseconds; positive
+     * @param line supplies the event loop's idle strategy
+     * @param sync supplies the sync agents' idle strategies
+     * @param admission supplies the idle strategies of the admission and replay agents
+     * @param threads creates the threads; each is given one of {@link #NAMES} before it starts
+     * @throws NullPointerException if an argument is null
+     * @throws IllegalArgumentException if {@code sleepMaxNs} is not positive
+     */
     public Threading(
             final SchedulerMode mode,
             final long sleepMaxNs,
@@ -94,11 +120,12 @@ public record Threading(
     }
 
     /**
-     * Each agent looks for its own work, on a thread that runs wherever the system puts it.
+     * Creates a {@link SchedulerMode#DEDICATED} configuration with unpinned threads.
      *
-     * @param line what the line does when nothing comes
-     * @param sync what the agent that syncs does when nothing was appended
-     * @param admission what the agents that admit clients, and replay, do when nobody asks
+     * @param line supplies the event loop's idle strategy
+     * @param sync supplies the sync agents' idle strategies
+     * @param admission supplies the idle strategies of the admission and replay agents
+     * @throws NullPointerException if an argument is null
      */
     public Threading(
             final Supplier<IdleStrategy> line,
@@ -108,29 +135,29 @@ public record Threading(
     }
 
     /**
-     * The same waiting on other threads.
+     * Returns a copy with a different thread factory.
      *
-     * @param factory that makes them, to pin them for example
-     * @return a copy
+     * @param factory creates the threads, for example to pin them to cores
+     * @return the modified copy
      */
     public Threading withThreads(final ThreadFactory factory) {
         return new Threading(mode, sleepMaxNs, line, sync, admission, factory, isWoken);
     }
 
     /**
-     * The same threads with a line that waits otherwise.
+     * Returns a copy whose event loop polls with the given idle strategy. This disables wake-ups.
      *
-     * @param lineIdles what the line does when nothing comes
-     * @return a copy
+     * @param lineIdles supplies the event loop's idle strategy
+     * @return the modified copy
      */
     public Threading withLine(final Supplier<IdleStrategy> lineIdles) {
         return new Threading(mode, sleepMaxNs, lineIdles, sync, admission, threads, false);
     }
 
     /**
-     * The same threads with an event loop that sleeps until a client, a datagram or another agent wakes it.
+     * Returns a copy whose event loop sleeps until a client, a datagram or another agent wakes it.
      *
-     * @return a copy
+     * @return the modified copy
      */
     public Threading withWakeUps() {
         return new Threading(mode, sleepMaxNs, SHARED.line, sync, admission, threads, true);

@@ -50,11 +50,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
 
 /**
- * Serves writes that nobody sent, before a gateway is launched: a line of its own reads them over shared memory, checks them
- * against a fence table, appends them to a journal that is thrown away, and answers them. So the first real write meets
- * compiled code.
+ * Internal: runs synthetic writes before a gateway starts, so that the JIT compiler has compiled the write path. It
+ * uses its own event loop, fence table and temporary journal.
  *
- * <p>One thread plays client and line in turns.
+ * <p>The calling thread alternates between the client and the event loop.
  */
 public final class WarmUp {
     private static final int REQUESTS_STREAM_ID = 5101;

@@ -1,19 +1,21 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Up to where a checkpoint tells of the journal and of the fence log; the resources stand behind it. It is written only
- * when the journal is on disk up to its position. Immutable.
+ * Public API: the point in the journal and fence log that a checkpoint covers. A checkpoint is written only after the
+ * journal is synced up to its position.
  *
- * @param generationLast highest generation that ever began, 0 for none: no number is used twice. If it is above {@code
- *     generation}, a newer generation takes over behind the position, and what else stands in {@code generation} is void
- * @param generation of the last record that this checkpoint tells of, 0 for none
- * @param position of that record, 0 for none
- * @param locator of that record
- * @param crc of that record
- * @param syncedPosition highest position known to be on disk
- * @param entryOffset of the first entry of the fence log that is read behind this checkpoint
- * @param floor least fence of every resource, 0 for none
- * @param resources that it tells
+ * <p>Immutable.
+ *
+ * @param generationLast the highest generation ever started, or 0; if greater than {@code generation}, that
+ *     generation's records after the position are void
+ * @param generation the generation of the last record covered, or 0
+ * @param position that record's position, or 0
+ * @param locator that record's segment and offset
+ * @param crc that record's checksum
+ * @param syncedPosition the highest position known to be on disk
+ * @param entryOffset the offset of the first fence log entry to replay
+ * @param floor the token floor, or 0 if there is none
+ * @param resources the number of resources in the checkpoint
  */
 public record Checkpoint(
         long generationLast,
@@ -27,14 +29,14 @@ public record Checkpoint(
         int resources) {
     private static final long RECORDS_BEHIND_MIN = 500_000;
 
-    /** Before everything. */
+    /** The checkpoint of an empty journal. */
     public static final Checkpoint NONE = new Checkpoint(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /**
-     * A place to begin that tells nothing of what stands before it.
+     * Creates a starting point just after a record, with no resource state.
      *
-     * @param record that was read
-     * @return behind this record
+     * @param record the last record to skip
+     * @return the starting point
      */
     public static Checkpoint behind(final RecordView record) {
         return new Checkpoint(
@@ -50,16 +52,16 @@ public record Checkpoint(
     }
 
     /**
-     * Whether a start would spend its time on the records behind this checkpoint rather than on its resources.
+     * Checks whether enough records follow this checkpoint to justify a new one.
      *
-     * @param syncedPosition of the journal
-     * @return true if a newer checkpoint is worth its writing
+     * @param syncedPosition the journal's current synced position
+     * @return true if at least 500,000 synced records follow, and at least as many as there are resources
      */
     public boolean isOverdue(final long syncedPosition) {
         return syncedPosition - position >= Math.max(RECORDS_BEHIND_MIN, resources);
     }
 
-    /** Whether a newer generation takes over behind the position. @return false where the generation goes on */
+    /** {@return whether a newer generation starts after this checkpoint's position} */
     public boolean isEndOfGeneration() {
         return generationLast > generation;
     }

@@ -1,13 +1,15 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Damage wholly above the highest synced position known: what power loss leaves. Everything from {@code position} on in
- * this generation is no longer part of the journal. Immutable.
+ * Public API: a damaged tail that is not part of the journal. Power loss can leave one after the synced position, and a
+ * copy of a live journal can end in one.
  *
- * @param generation in which it stands
- * @param file in which it stands
- * @param position first one that is cut
- * @param reason in words
- * @param salvaged records with a right checksum that are cut because they stand behind the damage
+ * <p>Immutable.
+ *
+ * @param generation the generation that contains the damage
+ * @param file the path of the damaged file
+ * @param position the first position discarded
+ * @param reason a human-readable description of the damage
+ * @param salvaged the number of intact records discarded because they follow the damage
  */
 public record Cut(long generation, String file, long position, String reason, long salvaged) {}

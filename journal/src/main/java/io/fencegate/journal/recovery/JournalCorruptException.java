@@ -1,22 +1,27 @@
 package io.fencegate.journal.recovery;
 
 /**
- * What was on disk is not what was written: records are damaged, missing or out of order where they were known to be
- * safe, or fence log and journal contradict each other. Nothing was changed; an operator decides.
+ * Public API: thrown when synced records are damaged, missing or out of order, or contradict the fence log. Use
+ * {@link io.fencegate.journal.JournalRepair} to see what a repair would lose.
  */
 public final class JournalCorruptException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The path of the damaged file or directory. */
     private final String file;
+
+    /** The first position or offset that cannot be trusted. */
     private final long position;
+
+    /** The description of the damage. */
     private final String reason;
 
     /**
-     * Says what is wrong and where.
+     * Creates an exception that locates the damage.
      *
-     * @param file in which it stands
-     * @param position of the journal, or offset in the fence log, from which on nothing can be trusted
-     * @param reason in words, with facts as {@code name=value}
+     * @param file the path of the damaged file or directory
+     * @param position the first journal position or fence log offset that cannot be trusted
+     * @param reason a human-readable description, with values as {@code name=value}
      */
     public JournalCorruptException(final String file, final long position, final String reason) {
         super("journal is corrupt: file=" + file + " position=" + position + " reason: " + reason);
@@ -25,17 +30,17 @@ public final class JournalCorruptException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** File or directory in which the damage stands. @return its path */
+    /** {@return the path of the damaged file or directory} */
     public String file() {
         return file;
     }
 
-    /** First position that cannot be trusted. @return position of the journal, or offset in the fence log */
+    /** {@return the first journal position or fence log offset that cannot be trusted} */
     public long position() {
         return position;
     }
 
-    /** What is wrong. @return in words */
+    /** {@return a human-readable description of the damage, whose wording may change between releases} */
     public String reason() {
         return reason;
     }

@@ -1,17 +1,17 @@
 package io.fencegate.journal.recovery;
 
 /**
- * The directory is not a journal that this build can read: something else, another journal's, or of a newer format.
- * Nothing was changed.
+ * Public API: thrown when a directory is not a journal that this release can use. It may hold no journal, unrelated
+ * files or an unsupported format, or be on a network file system.
  */
 public final class JournalForeignException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Says what was found.
+     * Creates an exception that names the rejected path.
      *
-     * @param file that is not what it should be
-     * @param reason in words, with facts as {@code name=value}
+     * @param file the path of the file or directory
+     * @param reason a human-readable description, with values as {@code name=value}
      */
     public JournalForeignException(final String file, final String reason) {
         super("not a usable journal: file=" + file + " reason: " + reason);

@@ -1,12 +1,12 @@
 package io.fencegate.journal.recovery;
 
-/** Takes records as they are read. Called by the thread that polls. */
+/** Public API: receives journal records on the thread that polls the reader. */
 @FunctionalInterface
 public interface RecordHandler {
     /**
-     * A record.
+     * Handles one record.
      *
-     * @param record borrowed: valid during this call
+     * @param record a reused view, valid only during this call
      */
     void onRecord(RecordView record);
 }

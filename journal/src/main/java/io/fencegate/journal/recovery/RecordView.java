@@ -4,26 +4,27 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One record as it was read, as plain values. The bytes of name or payload are borrowed: valid until the view is filled
- * again.
+ * Public API: a reusable view of one journal record. The next read overwrites its values and buffers, so copy whatever
+ * you need to keep. Fields that do not apply to a record's kind are 0, except for the handle, which is
+ * {@link #NO_HANDLE}.
  *
- * <p>Mutable and reused; one thread. Fields that a kind does not have are 0, and the handle is {@link #NO_HANDLE}.
+ * <p>Not thread-safe. The setters are for the journal's decoders.
  */
 public final class RecordView {
-    /** Stands for no handle. */
+    /** The handle of a record that has no resource, or whose resource was never opened. */
     public static final int NO_HANDLE = -1;
 
-    /** What a record tells. */
+    /** The type of a record. */
     public enum Kind {
-        /** Nothing that could be read: {@link RecordView#defect()} says why. */
+        /** Undecodable data, described by {@link RecordView#defect()}. A journal reader never delivers this kind. */
         DEFECT,
         /** A gateway became the journal's writer. */
         GENERATION_STARTED,
         /** A holder opened a resource with a higher token. */
         FENCE_RAISED,
-        /** A fenced write. */
+        /** The gateway accepted a write. */
         WRITE_ACCEPTED,
-        /** A refusal that matters for audit. */
+        /** The gateway refused a request and recorded it for auditing. */
         REQUEST_REFUSED
     }
 
@@ -52,11 +53,14 @@ public final class RecordView {
     private int verdictCode;
     private int omitted;
 
+    /** Creates an empty view. */
+    public RecordView() {}
+
     /**
-     * Forgets the record before.
+     * Internal: resets all fields.
      *
-     * @param kind of the record that is filled in next
-     * @return this
+     * @param kind the kind of the next record
+     * @return this view
      */
     public RecordView clear(final Kind kind) {
         this.kind = kind;
@@ -77,10 +81,10 @@ public final class RecordView {
     }
 
     /**
-     * Fills this view with something that is no record.
+     * Internal: resets this view to describe undecodable data.
      *
-     * @param reason in words, with facts as {@code name=value}
-     * @return this
+     * @param reason a human-readable description, with values as {@code name=value}
+     * @return this view
      */
     public RecordView defect(final String reason) {
         clear(Kind.DEFECT).defect = reason;
@@ -88,11 +92,10 @@ public final class RecordView {
     }
 
     /**
-     * Fills this view with something that is damaged although it was on disk before anything was built on it: no loss of
-     * power explains it.
+     * Internal: resets this view to describe damage to synced data, which power loss cannot explain.
      *
-     * @param reason in words, with facts as {@code name=value}
-     * @return this
+     * @param reason a human-readable description, with values as {@code name=value}
+     * @return this view
      */
     public RecordView defectOnDisk(final String reason) {
         defect(reason).isDefectOnDisk = true;
@@ -100,11 +103,11 @@ public final class RecordView {
     }
 
     /**
-     * Fills in where the record was found.
+     * Internal: sets the record's location.
      *
-     * @param generation whose directory holds it
-     * @param locator by which it is found again
-     * @return this
+     * @param generation the generation that contains the record
+     * @param locator the record's segment and offset
+     * @return this view
      */
     public RecordView found(final long generation, final long locator) {
         this.generation = generation;
@@ -113,11 +116,11 @@ public final class RecordView {
     }
 
     /**
-     * Fills in the record's place.
+     * Internal: sets the positions.
      *
-     * @param position of the record
-     * @param syncedPosition known when it was appended
-     * @return this
+     * @param position the record's position
+     * @param syncedPosition the synced position when the record was appended
+     * @return this view
      */
     public RecordView position(final long position, final long syncedPosition) {
         this.position = position;
@@ -126,12 +129,12 @@ public final class RecordView {
     }
 
     /**
-     * Fills in what binds the record to the one before.
+     * Internal: sets the checksums.
      *
-     * @param previousCrc as it stands in the record
-     * @param crc as it stands in the record
-     * @param crcComputed over the bytes that were read
-     * @return this
+     * @param previousCrc the stored checksum of the previous record
+     * @param crc the stored checksum of this record
+     * @param crcComputed the checksum of the bytes read
+     * @return this view
      */
     public RecordView chain(final int previousCrc, final int crc, final int crcComputed) {
         this.previousCrc = previousCrc;
@@ -141,10 +144,10 @@ public final class RecordView {
     }
 
     /**
-     * Fills in the time.
+     * Internal: sets the append time.
      *
-     * @param timestampNs since 1970-01-01T00:00Z
-     * @return this
+     * @param timestampNs nanoseconds since the Unix epoch
+     * @return this view
      */
     public RecordView timestampNs(final long timestampNs) {
         this.timestampNs = timestampNs;
@@ -152,10 +155,10 @@ public final class RecordView {
     }
 
     /**
-     * Fills in the resource.
+     * Internal: sets the resource.
      *
-     * @param handle or {@link #NO_HANDLE}
-     * @return this
+     * @param handle the resource's handle, or {@link #NO_HANDLE}
+     * @return this view
      */
     public RecordView handle(final int handle) {
         this.handle = handle;
@@ -163,12 +166,12 @@ public final class RecordView {
     }
 
     /**
-     * Fills in the grant concerned.
+     * Internal: sets the grant.
      *
-     * @param token of the grant
-     * @param clientId of the grant
-     * @param seal of the grant
-     * @return this
+     * @param token the fencing token
+     * @param clientId the holder's client ID
+     * @param seal the grant's seal
+     * @return this view
      */
     public RecordView grant(final long token, final long clientId, final long seal) {
         this.token = token;
@@ -178,11 +181,11 @@ public final class RecordView {
     }
 
     /**
-     * Fills in the write concerned.
+     * Internal: sets the fields of a write.
      *
-     * @param sequence of the write
-     * @param payloadCrc of its payload
-     * @return this
+     * @param sequence the write's sequence number
+     * @param payloadCrc the payload's CRC32C
+     * @return this view
      */
     public RecordView write(final long sequence, final int payloadCrc) {
         this.sequence = sequence;
@@ -191,12 +194,12 @@ public final class RecordView {
     }
 
     /**
-     * Fills in why a request was refused.
+     * Internal: sets the fields of a refusal.
      *
-     * @param verdictCode of the refusal
-     * @param fenceToken at that moment
-     * @param omitted refusals before it that were not journaled
-     * @return this
+     * @param verdictCode the verdict's code
+     * @param fenceToken the fence at the time of the refusal
+     * @param omitted the number of preceding refusals that were not journaled
+     * @return this view
      */
     public RecordView refusal(final int verdictCode, final long fenceToken, final int omitted) {
         this.verdictCode = verdictCode;
@@ -206,11 +209,11 @@ public final class RecordView {
     }
 
     /**
-     * Fills in the start of a generation.
+     * Internal: sets the fields of a generation's start record.
      *
-     * @param generation that the record says it starts
-     * @param journalId of the journal
-     * @return this
+     * @param generation the generation number stored in the record
+     * @param journalId the journal's identifier
+     * @return this view
      */
     public RecordView started(final long generation, final long journalId) {
         generationStarted = generation;
@@ -219,12 +222,12 @@ public final class RecordView {
     }
 
     /**
-     * Points at the name or the payload.
+     * Internal: wraps the resource name or payload without copying it.
      *
-     * @param buffer that holds the bytes
-     * @param offset of the first one
-     * @param length in bytes
-     * @return this
+     * @param buffer the source buffer
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return this view
      */
     public RecordView bytes(final DirectBuffer buffer, final int offset, final int length) {
         bytes.wrap(buffer, offset, length);
@@ -232,139 +235,142 @@ public final class RecordView {
     }
 
     /**
-     * Points at the whole record.
+     * Internal: wraps the encoded record, starting at its checksum, without copying it.
      *
-     * @param buffer that holds it
-     * @param offset of its checksum
-     * @param length in bytes
-     * @return this
+     * @param buffer the source buffer
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return this view
      */
     public RecordView encoded(final DirectBuffer buffer, final int offset, final int length) {
         encoded.wrap(buffer, offset, length);
         return this;
     }
 
-    /** What this record tells. @return the kind */
+    /** {@return the type of this record} */
     public Kind kind() {
         return kind;
     }
 
-    /** Why this is no record. @return in words, null if it is one */
+    /** {@return why the data could not be decoded, or null unless the kind is {@link Kind#DEFECT}} */
     public String defect() {
         return defect;
     }
 
-    /** Whether what is damaged here was on disk. @return false if nobody knows */
+    /** {@return whether the defect is known to be in data that had been synced} */
     public boolean isDefectOnDisk() {
         return isDefectOnDisk;
     }
 
-    /** Generation in which the record was found. @return the generation */
+    /** {@return the generation that contains this record} */
     public long generation() {
         return generation;
     }
 
-    /** Locator of the record within its generation. @return 0 if it was salvaged */
+    /** {@return the record's segment and offset within its generation, or 0 if it was salvaged from a damaged tail} */
     public long locator() {
         return locator;
     }
 
-    /** Position of the record. @return from 1 */
+    /** {@return the record's position in the journal, counted from 1} */
     public long position() {
         return position;
     }
 
-    /** Highest position that was known to be on disk when the record was appended. @return from 0 */
+    /** {@return the highest position known to be on disk when this record was appended} */
     public long syncedPosition() {
         return syncedPosition;
     }
 
-    /** Time of the append, for people. @return nanoseconds since 1970-01-01T00:00Z */
+    /** {@return the gateway's wall-clock time at the append, in nanoseconds since the Unix epoch} */
     public long timestampNs() {
         return timestampNs;
     }
 
-    /** CRC of the record before, as it stands in this one. @return the CRC */
+    /** {@return the previous record's checksum, as stored in this record} */
     public int previousCrc() {
         return previousCrc;
     }
 
-    /** CRC of the record, as it stands in it. @return the CRC */
+    /** {@return this record's stored checksum} */
     public int crc() {
         return crc;
     }
 
-    /** CRC of the record, computed over what was read. @return the CRC */
+    /** {@return the checksum computed from the bytes read} */
     public int crcComputed() {
         return crcComputed;
     }
 
-    /** Whether it was read whole and with a right checksum. @return false for a defect */
+    /** {@return whether the record was decoded and its checksum matches} */
     public boolean isIntact() {
         return kind != Kind.DEFECT && crc == crcComputed;
     }
 
-    /** Handle of the resource. @return from 0, or {@link #NO_HANDLE} */
+    /** {@return the resource's handle, counted from 0, or {@link #NO_HANDLE}} */
     public int handle() {
         return handle;
     }
 
-    /** Token of the fence, of the write, of the refused request, or the floor of a generation. @return the token */
+    /** {@return the token of the fence, write or refused request, or the token floor in a generation's start record} */
     public long token() {
         return token;
     }
 
-    /** Sequence of the write. @return from 1; 0 for an open */
+    /** {@return the write's sequence number, counted from 1 for each token; 0 for an open} */
     public long sequence() {
         return sequence;
     }
 
-    /** Client of the fence or of the refused request. @return the clientId */
+    /** {@return the ID of the client that raised the fence or sent the refused request} */
     public long clientId() {
         return clientId;
     }
 
-    /** Seal of the fence. @return the seal, 0 without a key */
+    /** {@return the seal of the grant that raised the fence, or 0 if no seal key was in use} */
     public long seal() {
         return seal;
     }
 
-    /** Fence at the moment of a refusal. @return the token, 0 if there was none */
+    /** {@return the resource's fence at the time of a refusal, or 0 if it had none} */
     public long fenceToken() {
         return fenceToken;
     }
 
-    /** Generation that this record starts, as it stands in it. @return its number, 0 for other kinds */
+    /** {@return the generation number in a start record, or 0 for other kinds} */
     public long generationStarted() {
         return generationStarted;
     }
 
-    /** Journal that the generation says it belongs to. @return the journalId */
+    /** {@return the journal identifier in a start record, or 0 for other kinds} */
     public long journalId() {
         return journalId;
     }
 
-    /** CRC32C of the payload as the client computed it. @return the CRC */
+    /** {@return the payload's CRC32C, as computed by the client} */
     public int payloadCrc() {
         return payloadCrc;
     }
 
-    /** Verdict of a refusal. @return its code */
+    /** {@return the verdict code of a refusal} */
     public int verdictCode() {
         return verdictCode;
     }
 
-    /** Refusals before this one that the limit left out. @return from 0 */
+    /** {@return the number of preceding refusals that the rate limit kept out of the journal} */
     public int omitted() {
         return omitted;
     }
 
-    /** Name of the resource (fence, refused open) or payload (write). @return a borrowed view of exactly these bytes */
+    /**
+     * {@return a write's payload, or the UTF-8 resource name of a fence or of a refusal without a handle; valid until
+     * the next read}
+     */
     public DirectBuffer bytes() {
         return bytes;
     }
 
-    /** The whole record as it stands on disk, from its checksum to its last byte. @return a borrowed view of these bytes */
+    /** {@return the whole record as stored, starting at its checksum; valid until the next read} */
     public DirectBuffer encoded() {
         return encoded;
     }

@@ -4,12 +4,12 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 
 /**
- * What decides answers.
+ * Public API: the initial lease limits and the seal keys of a sequencer node.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param limits with which a cluster begins, the same on every node, also after they were changed by a command
- * @param keyFile where this node finds the keys of the seals; the log says which of them are live. None: grants bear no
- *     seals
+ * @param limits the limits that the cluster is bootstrapped with; keep them identical on every node, even after a
+ *     command changes the limits in effect
+ * @param keyFile the source of the seal keys; the log determines which are live. Without keys, grants are not sealed
  */
 public record LeaseSettings(LeaseLimits limits, SealKey.Source keyFile) {}

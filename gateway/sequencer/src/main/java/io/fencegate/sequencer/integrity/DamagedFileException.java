@@ -2,15 +2,15 @@ package io.fencegate.sequencer.integrity;
 
 import java.nio.file.Path;
 
-/** A file of a sequencer node is corrupt or missing. The message names the file and the remedy. Any thread. */
+/** Public API: thrown when a sequencer node's file is corrupt or missing. The message names the file and the remedy. */
 public final class DamagedFileException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Reports a file.
+     * Creates an exception that names the file.
      *
-     * @param file that is damaged
-     * @param reason what is wrong with it
+     * @param file the damaged file
+     * @param reason a human-readable description of the damage
      */
     public DamagedFileException(final Path file, final String reason) {
         super("a sequencer file is damaged: file=" + file + " reason=" + reason

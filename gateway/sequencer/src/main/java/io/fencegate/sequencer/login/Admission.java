@@ -5,32 +5,35 @@ import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 
 /**
- * Whom a node lets in, and how many. It decides who may open a session, never what is answered in one: that is in the
- * log. So nodes may differ for as long as it takes to change them all; but one that lets everybody in does not start beside
- * one that does not.
+ * Public API: the login settings and session limit of a sequencer node. They control who may open a session; access
+ * rules are replicated in the log. Nodes may differ during a rolling change, but a node that requires no login refuses
+ * to start if another member requires one.
  *
- * <p>Immutable but for the credentials; any thread.
+ * <p>Thread-safe. Only the credentials can change.
  *
- * @param sessionsMax sessions open at once, 1 to {@link #SESSIONS_MAX_LIMIT}
- * @param credentials of the principals, which may change; {@link CredentialBook#NONE}: everybody is let in, and nobody is
- *     known
- * @param operator the principal that begins with every right where there are no rules yet, or anonymous: nobody does,
- *     and everybody has every right until the first rule
+ * @param sessionsMax the maximum number of concurrent sessions, 1 to {@link #SESSIONS_MAX_LIMIT}
+ * @param credentials the principals that may log in; {@link CredentialBook#NONE} admits all clients anonymously
+ * @param operator the principal that receives all rights if there are no access rules yet; if anonymous, all clients
+ *     have all rights until the first rule is added
  */
 public record Admission(int sessionsMax, Credentials credentials, Principal operator) {
-    /** Sessions open at once, unless said otherwise. */
+    /** The default session limit. */
     public static final int SESSIONS_MAX_DEFAULT = 256;
 
-    /** Most sessions that may be allowed. */
+    /** The highest configurable session limit. */
     public static final int SESSIONS_MAX_LIMIT = 10_000;
 
-    /** Everybody, and the usual number of sessions. */
+    /** No login, with the default session limit. */
     public static final Admission ANONYMOUS = anonymous(SESSIONS_MAX_DEFAULT);
 
     /**
-     * Checks the values.
+     * Creates the settings.
      *
-     * @throws IllegalArgumentException if the number is out of range, or the operator has no credentials
+     * @param sessionsMax the maximum number of concurrent sessions, 1 to {@link #SESSIONS_MAX_LIMIT}
+     * @param credentials the principals that may log in; {@link CredentialBook#NONE} admits all clients anonymously
+     * @param operator the principal that receives all rights if there are no access rules yet; if anonymous, all
+     *     clients have all rights until the first rule is added
+     * @throws IllegalArgumentException if the session limit is out of range or a named operator has no credentials
      */
     public Admission {
         if (sessionsMax < 1 || sessionsMax > SESSIONS_MAX_LIMIT) {
@@ -42,16 +45,17 @@ public record Admission(int sessionsMax, Credentials credentials, Principal oper
     }
 
     /**
-     * Everybody is let in.
+     * Creates settings that require no login.
      *
-     * @param sessionsMax sessions open at once
-     * @return the admission
+     * @param sessionsMax the maximum number of concurrent sessions, 1 to {@link #SESSIONS_MAX_LIMIT}
+     * @return the settings
+     * @throws IllegalArgumentException if a value is out of range
      */
     public static Admission anonymous(final int sessionsMax) {
         return new Admission(sessionsMax, CredentialBook.NONE, Principal.ANONYMOUS);
     }
 
-    /** Whether everybody is let in, and nobody is known. @return false if clients must log in */
+    /** {@return whether clients are admitted without logging in} */
     public boolean isAnonymous() {
         return credentials.book().isEmpty();
     }

@@ -1,43 +1,43 @@
 package io.fencegate.sequencer.service;
 
 /**
- * Told when a node stops by itself, which is never in good order. A process that hosts the node ends: it prints the
- * fact and halts.
+ * Public API: receives a sequencer node's fatal errors and progress notices. A server process normally prints a fatal
+ * error and exits.
  *
- * <p>Called by the thread that found out, at most once for each node; it must not close the node.
+ * <p>Callbacks run on the thread that detected the event and must not close the node.
  */
 @FunctionalInterface
 public interface StopListener {
     /** Why a node stopped. */
     enum StopReason {
         /**
-         * This node's limits or members are not those that the cluster was founded with, or its directory is of another
-         * cluster, or older than what its member acknowledged; a restart needs others.
+         * The node's settings conflict with the cluster's, or its directory is outdated or belongs to another cluster.
+         * Correct this before restarting.
          */
         CONFIGURATION,
-        /** This node does not have a key by which the cluster seals; a restart needs it in the node's key file. */
+        /** The node lacks a seal key that the cluster uses. Add it to the key file before restarting. */
         KEY_MISSING,
-        /** What should be impossible happened in the replicated state machine; a restart replays the same log. */
+        /** The replicated state machine failed, or a recording is damaged. A restart replays the same log. */
         IMPOSSIBLE_STATE,
-        /** The media driver, the archive or the consensus module of this node is gone. */
+        /** A component, such as the media driver or consensus module, terminated or failed to start. */
         CLUSTER_LOST
     }
 
     /**
-     * A node stopped.
+     * Reports that a node has failed. Called at most once per node, and not for a normal close.
      *
-     * @param memberId of the node
-     * @param reason why
-     * @param fact one line for people
-     * @param cause what was thrown, or null
+     * @param memberId the node's member ID
+     * @param reason the category of the failure
+     * @param fact a one-line, human-readable message
+     * @param cause the exception, or null if there is none
      */
     void onStopped(int memberId, StopReason reason, String fact, Throwable cause);
 
     /**
-     * A node waits for others before it takes part, or goes on; or met what it survives, and an operator may mend.
+     * Reports start-up progress or a non-fatal error. Does nothing by default.
      *
-     * @param memberId of the node
-     * @param fact one line for people
+     * @param memberId the node's member ID
+     * @param fact a one-line, human-readable message
      */
     default void onProgress(final int memberId, final String fact) {
         // Who only wants to know of the end may leave this out.

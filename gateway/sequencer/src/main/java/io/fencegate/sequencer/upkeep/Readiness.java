@@ -1,23 +1,21 @@
 package io.fencegate.sequencer.upkeep;
 
 /**
- * Whether a node serves, and if not, why. Other processes read its code from a counter; the codes never change their
- * meaning.
- *
- * <p>Immutable; any thread.
+ * Public API: whether a sequencer node is serving and, if not, why. The numeric codes are published in a counter and
+ * are stable across releases.
  */
 public enum Readiness {
-    /** It waits for the other members, to hear whether their logs belong together. */
+    /** The node is waiting for other members, to confirm that their logs belong to the same cluster. */
     WAITING(1),
-    /** It has no log, and copies one from the leader. */
+    /** The node has no log and is copying the leader's. */
     SEEDING(2),
-    /** It takes part in an election, or catches up with the leader. */
+    /** The node is in an election or is catching up with the leader. */
     JOINING(3),
-    /** It follows or leads, and its lease table is as new as the log. */
+    /** The node is a leader or follower, and its state machine is within the configured lag limits. */
     READY(4),
-    /** Its lease table is far behind what is committed. */
+    /** The state machine lags too far behind the commit position. */
     LAGGING(5),
-    /** Its lease table does not move though there is something to apply, or shows no sign of life. */
+    /** The state machine is unresponsive or is not applying committed entries. */
     STUCK(6);
 
     private final int code;
@@ -26,16 +24,16 @@ public enum Readiness {
         this.code = code;
     }
 
-    /** The number in the counter. @return from 1 */
+    /** {@return the counter value for this state, from 1} */
     public int code() {
         return code;
     }
 
     /**
-     * The readiness of a code.
+     * Looks up a state by its counter value.
      *
-     * @param code as read from the counter
-     * @return the readiness, or null where none has this code
+     * @param code the counter value
+     * @return the state, or null if the value is unknown
      */
     public static Readiness ofCode(final long code) {
         for (final Readiness readiness : values()) {

@@ -1,36 +1,47 @@
 package io.fencegate.sequencer.upkeep;
 
 /**
- * When a node takes snapshots, and by which bounds it calls itself ready. Lengths are in bytes of the cluster's log.
+ * Public API: the snapshot interval and readiness thresholds of a sequencer node.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param snapshotLength of log behind the newest snapshot at which the leader asks for another, 64 KiB to 1 TiB
- * @param lagLengthMax by which a ready node may be behind what is committed, at least 1
- * @param lagMs for which it may be further behind, in milliseconds, at least 1
- * @param stuckMs for which its service may show no sign of life, or apply nothing of what is committed, in
- *     milliseconds, at least 100
- * @param silenceMs after which a member that says nothing counts as silent, in milliseconds, at least 500; it speaks five
- *     times as often
+ * @param snapshotLength the bytes of log after which the leader requests a new snapshot, 64 KiB to 1 TiB
+ * @param lagLengthMax the bytes by which a ready node may trail the commit position, at least 1
+ * @param lagMs the milliseconds for which a ready node may exceed that lag, at least 1
+ * @param stuckMs the milliseconds for which the state machine may be unresponsive or leave committed entries unapplied,
+ *     at least 100
+ * @param silenceMs the milliseconds without a status message after which a member counts as silent, at least 500;
+ *     members send five messages per period
  */
 public record UpkeepConfig(long snapshotLength, long lagLengthMax, long lagMs, long stuckMs, long silenceMs) {
-    /** Log between two snapshots, unless said otherwise: some seconds of replay at a restart. */
+    /** The default snapshot interval: 64 MiB of log, which takes a few seconds to replay. */
     public static final long SNAPSHOT_LENGTH_DEFAULT = 64L << 20;
 
-    /** Shortest log between two snapshots. */
+    /** The minimum snapshot interval: 64 KiB of log. */
     public static final long SNAPSHOT_LENGTH_MIN = 64L << 10;
 
-    /** Longest log between two snapshots. */
+    /** The maximum snapshot interval: 1 TiB of log. */
     public static final long SNAPSHOT_LENGTH_MAX = 1L << 40;
 
     private static final long TICKS_OF_SILENCE = 5;
     private static final long STUCK_MIN_MS = 100;
     private static final long SILENCE_MIN_MS = 500;
 
-    /** What a node does unless told otherwise. */
+    /** The defaults: a snapshot every 64 MiB, lagging after 1 s above 1 MiB, stuck after 3 s and silent after 5 s. */
     public static final UpkeepConfig DEFAULT = new UpkeepConfig(SNAPSHOT_LENGTH_DEFAULT, 1L << 20, 1000, 3000, 5000);
 
-    /** Checks the values. */
+    /**
+     * Creates the settings.
+     *
+     * @param snapshotLength the bytes of log after which the leader requests a new snapshot, 64 KiB to 1 TiB
+     * @param lagLengthMax the bytes by which a ready node may trail the commit position, at least 1
+     * @param lagMs the milliseconds for which a ready node may exceed that lag, at least 1
+     * @param stuckMs the milliseconds for which the state machine may be unresponsive or leave committed entries
+     *     unapplied, at least 100
+     * @param silenceMs the milliseconds without a status message after which a member counts as silent, at least 500;
+     *     members send five messages per period
+     * @throws IllegalArgumentException if a value is out of range
+     */
     public UpkeepConfig {
         check(
                 snapshotLength >= SNAPSHOT_LENGTH_MIN && snapshotLength <= SNAPSHOT_LENGTH_MAX,
@@ -49,10 +60,11 @@ public record UpkeepConfig(long snapshotLength, long lagLengthMax, long lagMs, l
     }
 
     /**
-     * The same with another length of log between two snapshots.
+     * Returns a copy with a different snapshot interval.
      *
-     * @param other length, in bytes
-     * @return a copy
+     * @param other the bytes of log between snapshots, 64 KiB to 1 TiB
+     * @return the modified copy
+     * @throws IllegalArgumentException if a value is out of range
      */
     public UpkeepConfig withSnapshotLength(final long other) {
         return new UpkeepConfig(other, lagLengthMax, lagMs, stuckMs, silenceMs);

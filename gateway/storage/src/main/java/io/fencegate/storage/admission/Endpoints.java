@@ -3,14 +3,16 @@ package io.fencegate.storage.admission;
 import io.aeron.Aeron;
 
 /**
- * Where clients reach the gateway. Frozen; opens nothing.
+ * Public API: the endpoints on which a gateway accepts clients.
  *
- * @param isIpc whether clients on this host may come over shared memory
- * @param udpRequests host:port to which clients send requests, or null for none
- * @param udpAnswers host:port from which clients ask for their answers, or null for none; another port
+ * <p>Immutable.
+ *
+ * @param isIpc whether local clients may connect over shared memory
+ * @param udpRequests the {@code host:port} that receives requests, or null to disable UDP
+ * @param udpAnswers the {@code host:port} of the response channel's control endpoint, or null to disable UDP
  */
 public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
-    /** Channel of requests over shared memory, of either kind. */
+    /** The Aeron channel for session and replay requests over shared memory. */
     public static final String IPC_REQUESTS = "aeron:ipc";
 
     /** A term of the answers' log, in bytes: its eighth is the longest message. */
@@ -21,7 +23,15 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
 
     private static final String ANSWERS_OPTIONS = "|term-length=" + ANSWERS_TERM_LENGTH + "|response-correlation-id=";
 
-    /** Checks that clients can come at all, and that both parts of UDP are there. */
+    /**
+     * Creates the endpoints without opening any sockets.
+     *
+     * @param isIpc whether local clients may connect over shared memory
+     * @param udpRequests the {@code host:port} that receives requests, or null to disable UDP
+     * @param udpAnswers the {@code host:port} of the response channel's control endpoint, or null to disable UDP
+     * @throws IllegalArgumentException if no transport is enabled, only one UDP endpoint is set, both are equal, or one
+     *     is not {@code host:port}
+     */
     public Endpoints {
         if ((udpRequests == null) != (udpAnswers == null)) {
             throw new IllegalArgumentException("UDP needs both a request endpoint and a response endpoint: udpRequests="
@@ -38,7 +48,7 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
         checkEndpoint(udpAnswers);
     }
 
-    /** Clients on this host only. @return the endpoints */
+    /** {@return endpoints that accept only local clients, over shared memory} */
     public static Endpoints ipc() {
         return new Endpoints(true, null, null);
     }
@@ -49,10 +59,10 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     }
 
     /**
-     * Whether logs are touched whole when they are mapped, as Aeron was told. Over UDP they are not: there strangers say how long
-     * those of their requests are.
+     * Internal: checks whether the gateway pre-touches Aeron log buffers. It never does with UDP enabled, because
+     * remote clients choose the size of their buffers.
      *
-     * @return for the gateway's Aeron client
+     * @return true if Aeron is configured to pre-touch and UDP is disabled
      */
     public boolean areLogsTouched() {
         return Aeron.Configuration.preTouchMappedMemory() && !isUdp();

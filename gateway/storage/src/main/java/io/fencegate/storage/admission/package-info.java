@@ -1,2 +1,6 @@
-/** Clients that come and go: everything that talks to the media driver, on a thread of its own. */
+/**
+ * Internal: connects, authenticates and disconnects clients, keeping media driver calls off the event loop.
+ *
+ * <p>Only the types marked "Public API" are intended for applications.
+ */
 package io.fencegate.storage.admission;

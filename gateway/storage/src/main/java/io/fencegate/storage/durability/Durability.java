@@ -1,9 +1,14 @@
 package io.fencegate.storage.durability;
 
-/** What an accepted write survives. Immutable; any thread. */
+/**
+ * Public API: the failures that an acknowledged write survives. At both levels, a raised fence is synced to disk before
+ * the open is acknowledged.
+ */
 public enum Durability {
-    /** The death of the gateway's process: the record is in the kernel's page cache. */
+    /**
+     * The default. The write is in the page cache: it survives a gateway crash, but not power loss or a kernel crash.
+     */
     PROCESS,
-    /** The loss of the machine's power: the record is synced before its answer leaves. */
+    /** The write is synced to disk before it is acknowledged, so it also survives power loss. */
     DISK
 }

@@ -1,2 +1,6 @@
-/** What is on disk, and the thread that brings it there. */
+/**
+ * Internal: the agents that sync the journal, prepare segments and write checkpoints.
+ *
+ * <p>Only the types marked "Public API" are intended for applications.
+ */
 package io.fencegate.storage.durability;

@@ -1,5 +1,5 @@
 /**
- * What becomes of requests: the line's turn, the law, what is journaled before which answer. Pure: time, journal, clients
- * and counters come in as arguments and small ports, so that whoever fills these drives the line that ships.
+ * Internal: the event loop's duty cycle, which applies the fencing rules and orders appends before responses. Time, the
+ * journal, clients and counters are passed in, so the simulator runs the production code.
  */
 package io.fencegate.storage.flow;

@@ -1,12 +1,12 @@
 package io.fencegate.storage.line;
 
-/** What the line does. The codes are those of the counter. Immutable; any thread. */
+/** Public API: the state of a gateway's event loop, as published in its {@code state} counter. */
 public enum LineState {
-    /** The journal is being recovered: every request is answered RECOVERING. */
+    /** The journal is being recovered. Requests are refused with {@code RECOVERING}. */
     RECOVERING(1),
-    /** Requests are decided. */
+    /** The gateway is serving requests. */
     SERVING(2),
-    /** The line has ended. */
+    /** The event loop has stopped. */
     CLOSED(3);
 
     private final int code;
@@ -15,7 +15,7 @@ public enum LineState {
         this.code = code;
     }
 
-    /** The number that stands for this state in the counter. @return the code */
+    /** {@return the counter value for this state} */
     public int code() {
         return code;
     }

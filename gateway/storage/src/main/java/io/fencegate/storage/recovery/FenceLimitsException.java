@@ -2,7 +2,10 @@ package io.fencegate.storage.recovery;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
 
-/** The journal remembers more fences than this gateway is to have room for; none is ever forgotten. */
+/**
+ * Public API: thrown at start-up when the journal's fences do not fit in the fence table. Fences are never discarded,
+ * so raise the gateway's fence limits.
+ */
 public final class FenceLimitsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

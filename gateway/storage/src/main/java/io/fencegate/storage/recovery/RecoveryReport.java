@@ -3,16 +3,18 @@ package io.fencegate.storage.recovery;
 import io.fencegate.journal.recovery.Cut;
 
 /**
- * What was recovered. Frozen.
+ * Public API: the result of a gateway's recovery at start-up.
  *
- * @param journalId random identity of the journal
- * @param generation that begins with this start, from 1
- * @param resources that have a fence
- * @param floor least fence of every resource, 0 for none
- * @param checkpointPosition up to where the last checkpoint told of the journal, 0 without one
- * @param records read and verified behind the checkpoint
- * @param elapsedNs how long recovery took, in nanoseconds
- * @param cut what was cut at the end of the journal, null if nothing was
+ * <p>Immutable.
+ *
+ * @param journalId the journal's random identifier
+ * @param generation the generation that this start began, counted from 1
+ * @param resources the number of resources that have a fence
+ * @param floor the token floor, or 0 if there is none
+ * @param checkpointPosition the last position covered by the checkpoint, or 0
+ * @param records the number of records replayed after the checkpoint
+ * @param elapsedNs the duration of recovery in nanoseconds
+ * @param cut the damaged tail that was truncated, or null if there was none
  */
 public record RecoveryReport(
         long journalId,

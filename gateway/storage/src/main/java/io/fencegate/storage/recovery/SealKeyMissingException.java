@@ -1,13 +1,16 @@
 package io.fencegate.storage.recovery;
 
-/** The journal's fences were opened with seals, and this gateway has no key: it would trust everybody. */
+/**
+ * Public API: thrown at start-up when the journal contains sealed grants but no seal key is configured. Without a key
+ * the gateway would accept forged tokens.
+ */
 public final class SealKeyMissingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Names the journal.
+     * Creates an exception that names the journal.
      *
-     * @param directory of the journal
+     * @param directory the journal directory
      */
     public SealKeyMissingException(final String directory) {
         super("the journal requires a seal key, but none is configured: directory=" + directory);

@@ -1,2 +1,6 @@
-/** From the journal back to the fence table. Pure: what the journal remembers comes in as calls. */
+/**
+ * Internal: rebuilds the fence table from the recovered journal. Performs no I/O.
+ *
+ * <p>Only the types marked "Public API" are intended for applications.
+ */
 package io.fencegate.storage.recovery;

@@ -1,2 +1,2 @@
-/** Replays: a resource's records, read from the journal's files and sent in order, on a thread of their own. */
+/** Internal: streams a resource's records from the journal to clients, on a separate thread. */
 package io.fencegate.storage.replay;

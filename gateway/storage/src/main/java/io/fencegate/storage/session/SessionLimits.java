@@ -1,25 +1,41 @@
 package io.fencegate.storage.session;
 
 /**
- * What sessions may take. Frozen.
+ * Public API: the limits and timeouts of a gateway's client sessions.
  *
- * @param sessionsMax sessions at a time, 1 to 65,536
- * @param answersPendingMax requests that a session may have unanswered, 1 to 65,536
- * @param sessionTimeoutNs a session of which nothing is heard for so long ends, in nanoseconds, at least 100 ms
- * @param answerTimeoutNs a session that says no hello, or takes no answer, for so long ends, in nanoseconds, at least
- *     100 ms
- * @param refusalsPerSecond refusals that are journaled of one resource in one second, 1 to 1,000, and of all together
- *     {@link RefusalLimit#RESOURCES_PER_SECOND} times as many; the others are counted
+ * <p>Immutable.
+ *
+ * @param sessionsMax the maximum number of concurrent sessions, 1 to 65,536
+ * @param answersPendingMax the maximum number of pending responses per session, 1 to 65,536
+ * @param sessionTimeoutNs the time after which a silent session is closed, in nanoseconds; 100 ms to 24 h
+ * @param answerTimeoutNs the time after which a session that sends no hello or reads no responses is closed, in
+ *     nanoseconds; 100 ms to 24 h
+ * @param refusalsPerSecond the refusals journaled per resource per second, 1 to 1,000; the limit across resources is
+ *     {@value RefusalLimit#RESOURCES_PER_SECOND} times as high, and further refusals are only counted
  */
 public record SessionLimits(
         int sessionsMax, int answersPendingMax, long sessionTimeoutNs, long answerTimeoutNs, int refusalsPerSecond) {
-    /** Every limit at its default: 1,024 sessions, 256 answers, 30 s, 5 s, 8 refusals. */
+    /**
+     * The defaults: 1,024 sessions, 256 pending responses, a 30 s session timeout, a 5 s response timeout and 8
+     * refusals per second.
+     */
     public static final SessionLimits DEFAULT = new SessionLimits(1024, 256, 30_000_000_000L, 5_000_000_000L, 8);
 
     private static final long TIMEOUT_MIN_NS = 100_000_000L;
     private static final long TIMEOUT_MAX_NS = 86_400_000_000_000L;
 
-    /** Checks every value. */
+    /**
+     * Creates the limits.
+     *
+     * @param sessionsMax the maximum number of concurrent sessions, 1 to 65,536
+     * @param answersPendingMax the maximum number of pending responses per session, 1 to 65,536
+     * @param sessionTimeoutNs the time after which a silent session is closed, in nanoseconds; 100 ms to 24 h
+     * @param answerTimeoutNs the time after which a session that sends no hello or reads no responses is closed, in
+     *     nanoseconds; 100 ms to 24 h
+     * @param refusalsPerSecond the refusals journaled per resource per second, 1 to 1,000; the limit across resources
+     *     is {@value RefusalLimit#RESOURCES_PER_SECOND} times as high, and further refusals are only counted
+     * @throws IllegalArgumentException if a value is out of range
+     */
     public SessionLimits {
         check("sessionsMax", sessionsMax, 1, 1 << 16);
         check("answersPendingMax", answersPendingMax, 1, 1 << 16);
@@ -29,16 +45,17 @@ public record SessionLimits(
     }
 
     /**
-     * The same for more clients, or fewer.
+     * Returns a copy with a different session limit.
      *
-     * @param count sessions at a time
-     * @return a copy
+     * @param count the maximum number of concurrent sessions, 1 to 65,536
+     * @return the modified copy
+     * @throws IllegalArgumentException if a value is out of range
      */
     public SessionLimits withSessionsMax(final int count) {
         return new SessionLimits(count, answersPendingMax, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
     }
 
-    /** The same for clients that ask only once. @return with one pending answer */
+    /** {@return a copy that allows only one pending response per session} */
     public SessionLimits withoutPipeline() {
         return new SessionLimits(sessionsMax, 1, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
     }

@@ -108,7 +108,7 @@ public final class Crowd implements AutoCloseable {
         Patience.await(
                 this::hear,
                 () -> site.isReady() && tenures.stream().allMatch(Tenure::isSettled),
-                "a word about every write");
+                "the outcome of every write");
         site.end();
     }
 

@@ -1,0 +1,2 @@
+/** Internal: validates and decodes client commands. */
+package io.fencegate.sequencer.ingress;

@@ -1,0 +1,2 @@
+/** Internal: reads and truncates the Chronicle Queue segment files. */
+package io.fencegate.journal.queue;
