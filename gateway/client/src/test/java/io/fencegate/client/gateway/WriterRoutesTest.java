@@ -44,6 +44,20 @@ class WriterRoutesTest {
         }
     }
 
+    @Test
+    void aClosedWriterIsDroppedWhenAnotherResourceOpensButAnActiveOlderOneIsKept() {
+        final WriterSession older = writer(1);
+        final WriterSession closed = writer(2);
+        routes.add(HANDLE, older);
+        routes.add(HANDLE, closed);
+        closed.close();
+
+        routes.add(HANDLE + 1, writer(3));
+
+        assertNull(routes.find(HANDLE, Token.of(1, 2)));
+        assertSame(older, routes.find(HANDLE, Token.of(1, 1)));
+    }
+
     private static WriterSession writer(final int serial) {
         return new WriterSession(
                 new Grant("orders", Token.of(1, serial), 11, 20_000, 0),
