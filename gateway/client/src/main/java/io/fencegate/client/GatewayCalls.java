@@ -42,7 +42,10 @@ final class GatewayCalls {
     }
 
     private LastRecord read(final String resource, final Predicate<GatewaySession> offer) {
-        final GatewayReply reply = ask(offer);
+        return toRecord(resource, ask(offer));
+    }
+
+    LastRecord toRecord(final String resource, final GatewayReply reply) {
         if (reply.verdict() != Verdict.FOUND) {
             throw new RefusedException(reply.verdict(), resource, 0, "");
         }
@@ -92,7 +95,7 @@ final class GatewayCalls {
         return null;
     }
 
-    private static boolean isTransient(final Verdict verdict) {
+    static boolean isTransient(final Verdict verdict) {
         return verdict == Verdict.RECOVERING || verdict == Verdict.OVERLOADED;
     }
 }
