@@ -141,7 +141,7 @@ class DistributionIT {
                 shell.run("'" + home.resolve("bin/fencegate") + "' bench 2>&1 || echo $?", TIMEOUT_SECONDS);
 
         assertEquals(2, said.size(), said.toString());
-        assertTrue(said.get(0).contains("bench is no part of a distribution"), said.toString());
+        assertTrue(said.get(0).contains("bench is not included in the distribution"), said.toString());
         assertEquals("2", said.get(1));
     }
 

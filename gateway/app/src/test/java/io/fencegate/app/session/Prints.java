@@ -10,7 +10,7 @@ final class Prints {
 
     /** What is said only when a machine is slow. */
     private static final Pattern IMPATIENT =
-            Pattern.compile("fencegate: (waiting for|\\w+ starts, and is not ready|the lease is in danger).*");
+            Pattern.compile("fencegate: (waiting for|\\w+ is still starting|the lease may expire soon).*");
 
     /** A row of sequencer status: how far the node is, and of how many clients it knows by now. */
     private static final Pattern NODE = Pattern.compile("^\\d ROLE ");
