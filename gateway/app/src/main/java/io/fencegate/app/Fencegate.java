@@ -148,6 +148,7 @@ public final class Fencegate extends Program {
         final CommandLine completion = new CommandLine(new GenerateCompletion());
         completion
                 .getCommandSpec()
+                .name("completion")
                 .usageMessage()
                 .description(
                         "Print a bash or zsh completion script.",

@@ -87,7 +87,7 @@ class LockTest {
     void aSignalEndsTheWaitForTheLease() throws Exception {
         assertEquals(0, call("acquire", "awaited", "--ttl", "10m").exitCode());
         try (Spawned lock = lock("awaited", "30s", "echo never")) {
-            lock.awaitErr("place 1 in the queue");
+            lock.awaitErr("position 1 in the queue");
             lock.signal("TERM");
 
             assertEquals(128 + 15, lock.awaitExit(), lock.err());
@@ -100,7 +100,7 @@ class LockTest {
         assertEquals(0, call("acquire", "left", "--ttl", "10m").exitCode());
         try (Spawned acquire =
                 Spawned.start(directory, "acquire", "left", "--wait", "10m", "--dir", system.toString())) {
-            acquire.awaitErr("place 1 in the queue");
+            acquire.awaitErr("position 1 in the queue");
             acquire.signal("TERM");
 
             assertEquals(128 + 15, acquire.awaitExit(), acquire.err());
@@ -117,7 +117,7 @@ class LockTest {
             assertEquals(0, call("revoke", "revoked").exitCode());
 
             assertEquals(1, lock.awaitExit(), lock.err());
-            assertTrue(lock.err().contains("LEASE_LOST: the lease ended while CMD ran"), lock.err());
+            assertTrue(lock.err().contains("LEASE_LOST: the lease ended while CMD was running"), lock.err());
             assertTrue(lock.err().contains("end=REVOKED"), lock.err());
             assertTrue(lock.err().contains("SIGTERM and, after 300ms, SIGKILL"), lock.err());
             assertEnded(child);
@@ -197,7 +197,7 @@ class LockTest {
                 up.signal("CONT");
             }
             assertTrue(lock.err().contains("the lease may expire soon"), lock.err());
-            assertTrue(lock.err().contains("CMD was ended with SIGTERM\n"), lock.err());
+            assertTrue(lock.err().contains("CMD was terminated with SIGTERM\n"), lock.err());
             assertTrue(lock.err().contains("could not be confirmed for a full time to live"), lock.err());
         }
     }

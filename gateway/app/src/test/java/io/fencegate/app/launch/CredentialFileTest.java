@@ -37,7 +37,7 @@ class CredentialFileTest {
         final CredentialFile file = new CredentialFile("sequencer", path, new Principal("root"), terminal);
         assertSaid(file, "");
         OwnerFile.replace(path, book("alice", "root").format());
-        assertSaid(file, "the sequencer takes other credentials: principals=2");
+        assertSaid(file, "the sequencer reloaded its credentials: principals=2");
         final String good = Files.readString(path);
 
         Files.writeString(path, "alice:in-the-clear");
@@ -54,7 +54,7 @@ class CredentialFileTest {
         assertEquals(List.of("alice", "root"), List.copyOf(file.book().names()));
 
         OwnerFile.replace(path, book("root").format());
-        assertSaid(file, "the sequencer takes other credentials: principals=1");
+        assertSaid(file, "the sequencer reloaded its credentials: principals=1");
         assertEquals(List.of("root"), List.copyOf(file.book().names()));
     }
 
