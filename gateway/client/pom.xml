@@ -11,19 +11,12 @@
 
     <artifactId>fencegate-client</artifactId>
     <name>Fencegate :: client</name>
-    <description>the caller: leases and fenced writers</description>
+    <description>The Java client: locks, leader election and fenced writes</description>
 
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-core</artifactId>
-            <exclusions>
-                <exclusion>
-                    <!-- Seals are made by the sequencer and checked by the gateway; a client only carries them. -->
-                    <groupId>org.bouncycastle</groupId>
-                    <artifactId>bcprov-jdk18on</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
@@ -44,12 +37,6 @@
         <dependency>
             <groupId>io.aeron</groupId>
             <artifactId>aeron-driver</artifactId>
-        </dependency>
-        <dependency>
-            <!-- The tests' scripted gateway uses the real fence table. -->
-            <groupId>org.bouncycastle</groupId>
-            <artifactId>bcprov-jdk18on</artifactId>
-            <scope>test</scope>
         </dependency>
     </dependencies>
 
@@ -78,8 +65,8 @@
                                     </includes>
                                 </bannedDependencies>
                                 <bannedDependencies>
-                                    <!-- Who links the client gets these and nothing else: Aeron, and our words. -->
-                                    <message>The client's dependency tree is pinned: see gateway/client/README.md</message>
+                                    <!-- Users of the client get these dependencies and no others. -->
+                                    <message>The client's dependency tree is pinned: see docs/architecture.md</message>
                                     <excludes>
                                         <exclude>*:*:*:*:compile</exclude>
                                         <exclude>*:*:*:*:runtime</exclude>
@@ -88,6 +75,7 @@
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
                                         <include>org.agrona:agrona</include>
+                                        <include>org.bouncycastle:bcprov-jdk18on</include>
                                         <include>io.aeron:aeron-client</include>
                                         <include>io.aeron:aeron-annotations</include>
                                         <include>io.aeron:aeron-cluster</include>

@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.client.link.ClockStepGuard;
+import io.fencegate.client.link.JvmFlags;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class EmbeddedDriver {
      * @return the driver
      */
     public static MediaDriver launch() {
+        JvmFlags.check();
         final Path parent =
                 Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
         ClientDriverDirectories.reclaim(parent);
@@ -60,6 +62,7 @@ public final class EmbeddedDriver {
      * @return the driver
      */
     public static MediaDriver launch(final MediaDriver.Context context) {
+        JvmFlags.check();
         final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
         return MediaDriver.launch(ClockStepGuard.install(context)
                 .threadingMode(ThreadingMode.SHARED)

@@ -10,6 +10,7 @@ import io.fencegate.client.lease.LeaseKeeper;
 import io.fencegate.client.lease.LeaseListener;
 import io.fencegate.client.lease.LeaseWatch;
 import io.fencegate.client.lease.LimitCalls;
+import io.fencegate.client.lease.PendingDescribe;
 import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.lease.PendingRelease;
 import io.fencegate.client.lease.Revocation;
@@ -17,6 +18,7 @@ import io.fencegate.client.lease.WatchListener;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.link.JvmFlags;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.lease.HeldLease;
@@ -30,8 +32,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 
 /**
- * Takes leases at a sequencer and writes through a gateway that knows, by the grant's token, whether the lease's holder
- * is still the newest one. Either side may be left out of the configuration.
+ * The single-threaded polling client: acquires leases from a sequencer and writes through a gateway. Either may be left
+ * out of the configuration. For a thread-safe API with background renewal, use {@code FencegateConnection}.
  *
  * <pre>{@code
  * ClientConfig config =
@@ -48,18 +50,13 @@ import org.agrona.concurrent.Agent;
  * }
  * }</pre>
  *
- * <p>Connections are made at first need, and made anew, after pauses that grow, for as long as the client is polled: the
- * media driver, the gateway, and the sequencer may be restarted, and this process may be paused. Blocking calls end in
- * their time: done, or with one of the exceptions in {@code io.fencegate.client.error}. Nothing renews a lease but
- * {@link #renew} and a keeper, and a lost lease is never acquired again but by {@link #acquire} or
- * {@link #offerAcquire}. An error in the transport is told by the call that meets it; nothing stops the host process.
+ * <p>The client reconnects with backoff whenever it is polled, so servers may restart and this process may pause.
+ * Blocking calls return within their timeout or throw an exception from {@code io.fencegate.client.error}. Only
+ * {@link #renew} and keepers renew a lease, and a lost lease is never reacquired silently. The client never halts the JVM.
  *
- * <p>One thread at a time: a client, and what comes from it, belong to one thread, like an agent, and may be handed to
- * another one. Two threads inside of it at once are noticed as well as that can be without a lock, and the second one
- * gets an {@link IllegalStateException} that names both; so does a listener that calls what blocks or polls. Other threads
- * are Aeron's client conductor, and for a moment one that looks up a name. A thread that does something else for longer
- * should call {@link #poll()} now and then, so that its leases are renewed and its sessions live; if it does not, the next
- * call begins new ones. While a call blocks, everything else that is under way goes on, and its listeners are called.
+ * <p>Not thread-safe: one thread at a time may use a client and the objects that it returns. Concurrent use is detected on
+ * a best-effort basis and throws {@link IllegalStateException}, as does a listener that blocks or polls. Call
+ * {@link #poll()} regularly to renew leases and keep sessions alive. Blocking calls also poll, and so call listeners.
  */
 public final class FencegateClient implements AutoCloseable {
     private final ClientThread thread = new ClientThread();
@@ -88,15 +85,17 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * A client of the media driver, sequencer and gateway that the settings name. The sessions with sequencer and
-     * gateway begin at first need. Each client is its own holder, unless {@link ClientConfig#withClientId} was used.
+     * Connects to the media driver. Sessions with the sequencer and gateway start at first use. Each client is its own
+     * holder, unless {@link ClientConfig#withClientId} was used.
      *
      * @param config the settings
      * @return the client
-     * @throws io.fencegate.client.error.NotReachableException if there is no live media driver
+     * @throws io.fencegate.client.error.NotReachableException if no media driver is running
      * @throws IllegalArgumentException if a channel is malformed
+     * @throws IllegalStateException if a required JVM flag is missing
      */
     public static FencegateClient connect(final ClientConfig config) {
+        JvmFlags.check();
         final FencegateClient client = new FencegateClient(Objects.requireNonNull(config, "config"));
         try {
             client.link.await(new CallTimer(() -> 0), config.connectTimeoutNs());
@@ -121,169 +120,186 @@ public final class FencegateClient implements AutoCloseable {
         }
     }
 
-    /** This client as a holder of leases. @return 64 bits */
+    /** {@return the id under which this client holds leases} */
     public long clientId() {
         return config.clientId();
     }
 
     /**
-     * Acquires the lease of a resource. If this client holds it already, it gets its own grant back, renewed.
+     * Acquires a lease. If this client already holds it, the same grant is renewed and returned.
      *
-     * @param resource its name: UTF-8 of 1 to 128 bytes without control characters
-     * @param ttl how long the lease shall run, 50 ms to 24 h
-     * @param wait how long to stand in the queue if somebody else holds it; zero: not at all
-     * @return the lease; IllegalStateException if as many acquires are under way as may
-     * @throws io.fencegate.client.error.DeniedException if somebody else holds it, and wait is zero
-     * @throws io.fencegate.client.error.WaitTimedOutException if it did not come free in time
-     * @throws io.fencegate.client.error.LeaseLostException if it came free, and ended again before this client knew
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses for another reason
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time, or this thread was
-     *     interrupted: the wait is cancelled. A grant that races with an interrupt is either returned or released. One
-     *     that is made after a timeout ends with its TTL, unless this client acquires it again
+     * @param resource 1 to 128 bytes of UTF-8 without control characters
+     * @param ttl the time to live, 50 ms to 24 h
+     * @param wait how long to queue if another client holds the lease; zero does not queue
+     * @return the lease
+     * @throws IllegalStateException if 256 acquires are pending
+     * @throws io.fencegate.client.error.DeniedException if another client holds it and the wait is zero
+     * @throws io.fencegate.client.error.WaitTimedOutException if it does not become free in time
+     * @throws io.fencegate.client.error.LeaseLostException if it was granted but ended before this client found out
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time, or the thread
+     *     is interrupted. The wait is cancelled. A grant that races with an interrupt is returned or released; one
+     *     made after a timeout expires, unless this client acquires it again
      */
     public Lease acquire(final String resource, final Duration ttl, final Duration wait) {
         return leases().acquire(resource, ttl.toMillis(), wait.toMillis());
     }
 
     /**
-     * Prolongs a lease.
+     * Extends a lease.
      *
-     * @param grant of the lease; its holder may be another process than this one
-     * @param ttl how long the lease shall run from now, 50 ms to 24 h
-     * @return the lease, with the grant as it shall be used from now on
+     * @param grant the lease's grant, which may come from another process
+     * @param ttl the time to live from now, 50 ms to 24 h
+     * @return the lease, with the grant to use from now on
      * @throws io.fencegate.client.error.LeaseLostException if the lease has ended
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses for another reason
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
      */
     public Lease renew(final Grant grant, final Duration ttl) {
         return leases().renew(grant, ttl.toMillis());
     }
 
     /**
-     * Ends a lease; it throws what {@link #renew} does. An interrupt does not end this call, and the flag is preserved.
+     * Releases a lease. It throws what {@link #renew} throws, ignores interrupts and preserves the flag.
      *
-     * @param grant of the lease; its holder may be another process than this one
+     * @param grant the lease's grant, which may come from another process
      */
     public void release(final Grant grant) {
         leases().release(grant);
     }
 
     /**
-     * Acquires a lease without waiting for the answer. What becomes of it is found out by whatever polls this client.
+     * Starts an acquire that advances whenever this client is polled.
      *
-     * @param resource its name: UTF-8 of 1 to 128 bytes without control characters
-     * @param ttl how long the lease shall run, 50 ms to 24 h
-     * @param wait how long to stand in the queue if somebody else holds it; zero: not at all
-     * @return the acquire under way
-     * @throws IllegalStateException if as many are under way as may
+     * @param resource 1 to 128 bytes of UTF-8 without control characters
+     * @param ttl the time to live, 50 ms to 24 h
+     * @param wait how long to queue if another client holds the lease; zero does not queue
+     * @return the pending acquire
+     * @throws IllegalStateException if 256 acquires are pending
      */
     public PendingLease offerAcquire(final String resource, final Duration ttl, final Duration wait) {
         return leases().offerAcquire(resource, ttl.toMillis(), wait.toMillis());
     }
 
     /**
-     * Ends a lease without waiting for the answer.
+     * Starts a release that advances whenever this client is polled.
      *
-     * @param grant of the lease; its holder may be another process than this one
-     * @return the release under way; IllegalStateException if as many commands are under way as may
+     * @param grant the lease's grant, which may come from another process
+     * @return the pending release
+     * @throws IllegalStateException if 256 releases are pending
      */
     public PendingRelease offerRelease(final Grant grant) {
         return leases().offerRelease(grant);
     }
 
     /**
-     * Keeps a lease: renews it, as this client is polled, at a third of its TTL until the keeper is closed or the lease
-     * is lost. It is never acquired again.
+     * Renews a lease at a third of its TTL, <b>but only while this client is polled</b>. It never reacquires a lost
+     * lease. For renewal in the background, use {@code FencegateConnection}.
      *
-     * @param lease that is held
-     * @param listener that is told how it goes
-     * @return the keeper; IllegalStateException if as many leases are kept as may
+     * @param lease a held lease
+     * @param listener receives renewals and the loss
+     * @return the keeper; close it to stop renewing
+     * @throws IllegalStateException if 1,024 leases are being kept
      */
     public LeaseKeeper keep(final Lease lease, final LeaseListener listener) {
         return leases().keep(lease, listener);
     }
 
     /**
-     * Watches what happens to leases.
+     * Subscribes to lease events.
      *
-     * @param prefix only names that begin so; empty: all
-     * @param listener that is told
-     * @return the watch; IllegalStateException if as many are under way as may
+     * @param prefix the start of the resource names; empty matches all
+     * @param listener receives the events when this client is polled
+     * @return the watch
+     * @throws IllegalStateException if 64 watches are open
      */
     public LeaseWatch watch(final String prefix, final WatchListener listener) {
         return leases().watch(prefix, listener);
     }
 
     /**
-     * Describes who holds a resource.
+     * Returns the state of a resource's lease.
      *
-     * @param resource its name
-     * @return the holder, or that there is none
-     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses
-     * @throws io.fencegate.client.error.LoginRefusedException if the sequencer does not let this client in, as any call
-     * @throws io.fencegate.client.error.NotReachableException if the sequencer did not answer in time
+     * @param resource the resource name
+     * @return the state, also if nobody holds the lease
+     * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
+     * @throws io.fencegate.client.error.LoginRefusedException if the login is refused, as for any call
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
      */
     public LeaseState describe(final String resource) {
         return leases().describe(resource);
     }
 
     /**
-     * Ends the lease of a resource, whoever holds it: an operator's call. The fresh grant that it returns serves to open
-     * the resource at its gateway, so that the old holder is fenced at once. It ends as {@link #describe} does; with
-     * LEASE_LOST if nobody holds it.
+     * Starts a {@link #describe} without waiting for the response.
      *
-     * @param resource its name
-     * @return the fresh grant, and whose lease it ended
-     * @throws io.fencegate.client.error.LeaseLostException if the lease ended by itself meanwhile
+     * @param resource the resource name
+     * @return the pending describe
+     */
+    public PendingDescribe offerDescribe(final String resource) {
+        final boolean isOutermost = thread.enter();
+        try {
+            return new PendingDescribe(leases(), clientId(), resource);
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
+    /**
+     * Ends a lease, whoever holds it. Open the returned grant to fence the old holder at once. It throws what {@link
+     * #describe} throws, with the verdict LEASE_LOST if nobody holds the lease.
+     *
+     * @param resource the resource name
+     * @return the new grant and the old holder
+     * @throws io.fencegate.client.error.LeaseLostException if the lease ended during the call
      */
     public Revocation revoke(final String resource) {
         return leases().revoke(resource);
     }
 
-    /** Heals leases that gateways refuse because the sequencer was built anew. @return what does it */
+    /** {@return the calls that raise the token floor after a sequencer was rebuilt or a gateway restored} */
     public Healer healer() {
         return leases().healer();
     }
 
     /**
-     * Lists the live leases; it ends as {@link #describe} does.
+     * Lists the live leases. It throws what {@link #describe} throws.
      *
-     * @param prefix only names that begin so; empty: all
-     * @return in the order of their names
+     * @param prefix the start of the resource names; empty matches all
+     * @return the leases, sorted by name
      */
     public List<HeldLease> leases(final String prefix) {
         return leases().leases(prefix);
     }
 
-    /** Why the sequencer does not let this client in, while watches and keepers try on. @return null if it did, or may */
+    /** {@return why the sequencer refuses the login while watches and keepers retry, or null} */
     public LoginRefusedException loginRefusal() {
         return leases().refusal();
     }
 
-    /** Who may do what at the sequencer. @return the calls of operators */
+    /** {@return the operator calls for the sequencer's access rules} */
     public AccessCalls access() {
         return leases().access();
     }
 
-    /** Calls about the keys of the seals. @return the calls */
+    /** {@return the operator calls for seal keys} */
     public KeyCalls keys() {
         return leases().keys();
     }
 
-    /** Calls about the limits of the sequencer's lease table. @return the calls */
+    /** {@return the operator calls for the sequencer's limits} */
     public LimitCalls limits() {
         return leases().limits();
     }
 
     /**
-     * Raises the fence of a grant's resource to its token: from here on no older grant's holder can write, and this
-     * writer can.
+     * Raises the resource's fence to the grant's token, so that holders of older grants can no longer write.
      *
-     * @param grant to write under, of this client or of an earlier process of the same holder
-     * @return a writer, whose {@link FencedWriter#opened()} tells what was found
+     * @param grant the lease's grant, which may come from another process
+     * @return an open writer
      * @throws io.fencegate.client.error.StaleTokenException if a newer grant has been opened
      * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason
-     * @throws io.fencegate.client.error.NotReachableException if the gateway did not answer in time
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time
      */
     public FencedWriter open(final Grant grant) {
         thread.enterAlone();
@@ -295,23 +311,23 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Opens as {@link #open} does. Where another grant fences this one, and the sequencer still calls this client the holder,
-     * it heals the lease and opens it, a bounded number of times: {@link FencedWriter#grant()} is the lease's grant from then
-     * on, and the old one is over; a healed lease that does not open is released. Otherwise it is not acquired again.
+     * Like {@link #open}, but recovers from a rebuilt sequencer or a restored gateway. If the grant is fenced although
+     * this client still holds the lease, it raises the token floor and replaces the lease, up to three times. Use
+     * {@link FencedWriter#grant()} afterwards. A replacement that cannot be opened is released.
      *
-     * @param grant to write under; a keeper of its lease is closed by the caller before @return a writer
-     * @throws io.fencegate.client.error.FencedException if it was not healed; its suppressed exceptions tell why
+     * @param grant the lease's grant; close its keeper first
+     * @return an open writer
+     * @throws io.fencegate.client.error.FencedException if recovery fails; the suppressed exceptions give the cause
      */
     public FencedWriter openOrHeal(final Grant grant) {
         return HealingOpen.open(this, grant);
     }
 
     /**
-     * Begins to open a grant's resource, and does not wait: the writer is OPENING, {@link FencedWriter#poll} or
-     * {@link #poll()} drive it, and its listener hears when it is open or what stops it.
+     * Starts an {@link #open} that advances in {@link FencedWriter#poll} or {@link #poll()}.
      *
-     * @param grant to write under, of this client or of an earlier process of the same holder
-     * @return a writer that takes offers once it is OPEN
+     * @param grant the lease's grant, which may come from another process
+     * @return a writer that accepts offers once its state is OPEN
      */
     public FencedWriter openAsync(final Grant grant) {
         final boolean isOutermost = thread.enter();
@@ -323,13 +339,13 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Reads the last accepted record of a resource; linearizable with writes.
+     * Reads the last accepted record of a resource. Reads are linearizable with writes.
      *
-     * @param resource its name
+     * @param resource the resource name
      * @return the record
-     * @throws io.fencegate.client.error.RefusedException with NO_RECORD or TRIMMED if there is none, or if the gateway
-     *     refuses for another reason
-     * @throws io.fencegate.client.error.NotReachableException if the gateway did not answer in time
+     * @throws io.fencegate.client.error.RefusedException if the gateway refuses; with NO_RECORD or TRIMMED if there is
+     *     no record
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time
      */
     public LastRecord read(final String resource) {
         thread.enterAlone();
@@ -342,20 +358,20 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Replays accepted records of a resource over a connection of its own, as the replay is polled.
+     * Replays a resource's records over a separate gateway session.
      *
-     * @param range of the records
-     * @return the replay, to be closed by the caller
+     * @param range the records to replay
+     * @return the replay, which the caller polls and closes
      */
     public RecordReplay replay(final ReplayRange range) {
         return gateway().replay(range, timer(() -> pollGateway() + pollLeases()));
     }
 
     /**
-     * Lets everything go on that is under way: takes in answers, renews kept leases, tells listeners, connects anew what
-     * was lost, keeps sessions alive. It does not block.
+     * Runs one non-blocking duty cycle: receives responses, renews kept leases, calls listeners, reconnects and sends
+     * keep-alives.
      *
-     * @return work done
+     * @return the amount of work done
      */
     public int poll() {
         thread.enterAlone();
@@ -375,26 +391,25 @@ public final class FencegateClient implements AutoCloseable {
         return gateway == null ? 0 : gateway.poll();
     }
 
-    /**
-     * This client as an agent, to be driven by an {@code AgentInvoker}, an {@code AgentRunner}, or as a part of another
-     * agent: its duty cycle is {@link #poll()}, its end closes the client.
-     *
-     * @return the agent
-     */
+    /** {@return an Agrona agent whose duty cycle is {@link #poll()} and which closes this client when it closes} */
     public Agent agent() {
         return new ClientAgent(this);
     }
 
     private LeaseCalls leases() {
         if (isClosed || leases == null) {
-            throw new IllegalStateException("no sequencer: closed=" + isClosed + " ingressEndpoints=none");
+            throw new IllegalStateException(
+                    isClosed
+                            ? "The client is closed."
+                            : "The client has no sequencer. Use ClientConfig.withSequencer.");
         }
         return leases;
     }
 
-    private GatewayLink gateway() {
+    GatewayLink gateway() {
         if (isClosed || gateway == null) {
-            throw new IllegalStateException("no gateway: closed=" + isClosed + " gatewayChannel=none");
+            throw new IllegalStateException(
+                    isClosed ? "The client is closed." : "The client has no gateway. Use ClientConfig.withGateway.");
         }
         return gateway;
     }

@@ -72,7 +72,10 @@ class ExampleTest {
         assertTrue(keeping.contains("client.keep("));
         assertTrue(javadoc("FencegateClient").contains(example), "javadoc of FencegateClient");
         assertTrue(javadoc("lease/LeaseKeeper").contains(keeping), "javadoc of LeaseKeeper");
-        assertTrue(normal(Files.readString(MODULE.resolve("README.md"))).contains(example), "README.md");
+        assertTrue(
+                normal(Files.readString(MODULE.resolve("../../docs/polling-client.md")))
+                        .contains(example),
+                "polling-client.md");
     }
 
     private static String javadoc(final String type) throws IOException {

@@ -1,0 +1,191 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.connection.engine.Callbacks;
+import io.fencegate.client.connection.engine.LockTable;
+import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.connection.engine.Tenure;
+import io.fencegate.client.error.LockLostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+
+/**
+ * A reentrant lock that excludes other threads and other processes. Each tenure has a new, higher fencing token.
+ *
+ * <p>The lease is renewed in the background. With a gateway, acquiring also raises the fence, so earlier holders can no
+ * longer write. If the gateway does not respond in time, the lease is released and the call throws
+ * {@link io.fencegate.client.error.NotReachableException}. Waiting continues through a sequencer outage.
+ *
+ * <p>A lock can be lost while it is held, and is never reacquired silently: writes and reentrant acquires then throw
+ * {@link LockLostException}. It must still be unlocked, and excludes this connection's other threads until then.
+ *
+ * <p>Thread-safe. Between the threads of one connection, an unlock happens-before the next lock.
+ */
+public final class FencedLock implements Lock {
+    private final List<Consumer<? super LockLostException>> lossListeners = new CopyOnWriteArrayList<>();
+    private final LockTable locks;
+    private final Queries queries;
+    private final String name;
+    private final Duration ttl;
+
+    FencedLock(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
+        this.locks = locks;
+        this.queries = queries;
+        this.name = name;
+        this.ttl = ttl;
+    }
+
+    /**
+     * Waits for the lock.
+     *
+     * @return a handle that unlocks when it is closed
+     * @throws InterruptedException if the thread is interrupted; no lease is left behind
+     */
+    public HeldLock acquire() throws InterruptedException {
+        lockInterruptibly();
+        return held();
+    }
+
+    /**
+     * Waits for the lock as {@link #tryLock(long, TimeUnit)} does.
+     *
+     * @param wait the longest wait
+     * @return a handle that unlocks when it is closed, or empty if the time ran out
+     * @throws InterruptedException if the thread is interrupted; no lease is left behind
+     */
+    public Optional<HeldLock> tryAcquire(final Duration wait) throws InterruptedException {
+        return tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS)
+                ? Optional.of(held())
+                : Optional.empty();
+    }
+
+    @Override
+    public void lock() {
+        onAcquired(locks.acquireUninterruptibly(name, ttl));
+    }
+
+    @Override
+    public void lockInterruptibly() throws InterruptedException {
+        onAcquired(locks.acquire(name, ttl, Long.MAX_VALUE));
+    }
+
+    /**
+     * Acquires the lock if it is free. This takes a round trip to each server.
+     *
+     * @return false if another thread or process holds or awaits the lock
+     * @throws io.fencegate.client.error.NotReachableException if a server does not respond in time
+     */
+    @Override
+    public boolean tryLock() {
+        return onAcquired(locks.tryAcquire(name, ttl));
+    }
+
+    /**
+     * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second, so
+     * that a short wait still acquires a free lock.
+     */
+    @Override
+    public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {
+        return onAcquired(locks.acquire(name, ttl, unit.toNanos(time)));
+    }
+
+    /**
+     * Gives up one hold, as {@link HeldLock#close()} does.
+     *
+     * @throws IllegalMonitorStateException if this thread has not acquired the lock
+     */
+    @Override
+    public void unlock() {
+        tenure().release();
+    }
+
+    /**
+     * Conditions are not supported, because a signal could not reach other processes.
+     *
+     * @throws UnsupportedOperationException always
+     */
+    @Override
+    public Condition newCondition() {
+        throw new UnsupportedOperationException("A FencedLock has no conditions.");
+    }
+
+    /**
+     * Returns a handle for reading and writing after {@link #lock()}. It adds no hold: closing it is the same as
+     * {@link #unlock()}.
+     *
+     * @return the handle
+     * @throws IllegalMonitorStateException if this thread has not acquired the lock
+     */
+    public HeldLock held() {
+        return new HeldLock(tenure(), queries);
+    }
+
+    /**
+     * Returns the fencing token of this thread's tenure.
+     *
+     * @return the token
+     * @throws IllegalMonitorStateException if this thread has not acquired the lock
+     */
+    public long token() {
+        return tenure().grant().token();
+    }
+
+    /** {@return whether this thread has acquired the lock and has not lost it} */
+    public boolean isHeldByCurrentThread() {
+        final Tenure tenure = locks.ofCurrentThread(name);
+        return tenure != null && tenure.isHeld();
+    }
+
+    /** {@return how many times this thread still has to unlock} */
+    public int holdCount() {
+        final Tenure tenure = locks.ofCurrentThread(name);
+        return tenure == null ? 0 : tenure.holdCount();
+    }
+
+    /**
+     * Adds a callback for the loss of any tenure that began through this object.
+     *
+     * @param listener called on a background thread; it may block
+     * @return this lock
+     */
+    public FencedLock onLost(final Consumer<? super LockLostException> listener) {
+        lossListeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /** {@return the lock's name, which is also the resource that its holder writes to} */
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String toString() {
+        return "FencedLock[" + name + "]";
+    }
+
+    private boolean onAcquired(final Tenure tenure) {
+        if (tenure != null && tenure.holdCount() == 1) {
+            tenure.onLost(this::notifyLost);
+        }
+        return tenure != null;
+    }
+
+    private void notifyLost(final LockLostException loss) {
+        lossListeners.forEach(listener -> Callbacks.runGuarded(() -> listener.accept(loss)));
+    }
+
+    private Tenure tenure() {
+        final Tenure tenure = locks.ofCurrentThread(name);
+        if (tenure == null) {
+            throw new IllegalMonitorStateException(
+                    "Thread " + Thread.currentThread().getName() + " does not hold the lock " + name + ".");
+        }
+        return tenure;
+    }
+}

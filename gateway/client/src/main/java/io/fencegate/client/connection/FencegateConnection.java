@@ -1,0 +1,176 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.LastRecord;
+import io.fencegate.client.connection.engine.ClientLoop;
+import io.fencegate.client.connection.engine.LockTable;
+import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.link.JvmFlags;
+import io.fencegate.core.grant.ResourceName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A thread-safe connection that provides locks, leader elections and fenced writes. One per process is enough.
+ *
+ * <pre>{@code
+ * try (var gate = FencegateConnection.connect("fencegate://seq0,seq1,seq2?gateway=gw");
+ *         var held = gate.lock("orders").acquire()) {
+ *     held.write(bytes);
+ * }
+ * }</pre>
+ *
+ * <p>A daemon thread renews leases and reconnects. It never runs user code. The JVM needs the flag
+ * {@code --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED}.
+ */
+public final class FencegateConnection implements AutoCloseable {
+    private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
+    private static final Duration TTL_MIN = Duration.ofMillis(ConnectionString.TTL_MIN_MS);
+    private static final Duration TTL_MAX = Duration.ofHours(24);
+
+    private final Set<Candidate> candidates = ConcurrentHashMap.newKeySet();
+    private final ConnectionString url;
+    private final ClientLoop loop;
+    private final LockTable locks;
+    private final Queries queries;
+
+    private FencegateConnection(final ConnectionString url) {
+        final Duration timeout = url.timeout().orElse(Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS));
+        this.url = url;
+        this.loop = new ClientLoop(new Connector(url, timeout), timeout);
+        this.locks = new LockTable(loop);
+        this.queries = new Queries(loop);
+        loop.start();
+    }
+
+    /**
+     * Connects to {@code FENCEGATE_URL} or, if that is not set, to the local {@code fencegate up}.
+     *
+     * @return the connection
+     */
+    public static FencegateConnection connect() {
+        return connect(ConnectionString.fromEnvironment(System.getenv())
+                .orElseGet(() -> ConnectionString.parse(ConnectionString.LOCAL)));
+    }
+
+    /**
+     * Parses a connection string and calls {@link #connect(ConnectionString)}.
+     *
+     * @param url the connection string
+     * @return the connection
+     * @throws IllegalArgumentException if the string is invalid
+     */
+    public static FencegateConnection connect(final String url) {
+        return connect(ConnectionString.parse(url));
+    }
+
+    /**
+     * Connects and waits for the sequencer to respond. It starts an embedded media driver if one is needed.
+     *
+     * @param url the connection string
+     * @return the connection
+     * @throws IllegalStateException if a required JVM flag is missing
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
+     * @throws io.fencegate.client.error.LoginRefusedException if the login is refused
+     */
+    public static FencegateConnection connect(final ConnectionString url) {
+        JvmFlags.check();
+        return new FencegateConnection(Objects.requireNonNull(url, "url"));
+    }
+
+    /**
+     * Returns a lock with the connection's TTL, 30 s by default. It does not acquire the lock.
+     *
+     * @param name 1 to 128 bytes of UTF-8 without control characters
+     * @return the lock
+     */
+    public FencedLock lock(final String name) {
+        return lock(name, url.ttl().orElse(TTL_DEFAULT));
+    }
+
+    /**
+     * Returns a lock without acquiring it. All objects for one name refer to the same lock.
+     *
+     * @param name 1 to 128 bytes of UTF-8 without control characters
+     * @param ttl how long the lease outlives its last renewal, 50 ms to 24 h
+     * @return the lock
+     * @throws IllegalArgumentException if the name or TTL is invalid
+     */
+    public FencedLock lock(final String name, final Duration ttl) {
+        checkName(name);
+        if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
+            throw new IllegalArgumentException("The TTL must be from 50 ms to 24 h: ttl=" + ttl);
+        }
+        return new FencedLock(locks, queries, name, ttl);
+    }
+
+    /**
+     * Returns an election with the connection's TTL. It does not join the election.
+     *
+     * @param name the name of the lock that the leader holds
+     * @return the election
+     */
+    public LeaderElection election(final String name) {
+        return election(name, url.ttl().orElse(TTL_DEFAULT));
+    }
+
+    /**
+     * Returns an election without joining it.
+     *
+     * @param name the name of the lock that the leader holds
+     * @param ttl how long a dead leader delays its successor, 50 ms to 24 h
+     * @return the election
+     */
+    public LeaderElection election(final String name, final Duration ttl) {
+        return new LeaderElection(lock(name, ttl), loop, queries, candidates);
+    }
+
+    /**
+     * Reads the last accepted record of a resource without locking it.
+     *
+     * @param name the resource name
+     * @return the record, or empty if none was ever written
+     * @throws IllegalStateException if the connection has no gateway
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time
+     */
+    public Optional<LastRecord> read(final String name) {
+        checkName(name);
+        return queries.read(name);
+    }
+
+    /** {@return the id under which this connection holds leases} */
+    public long clientId() {
+        return loop.clientId();
+    }
+
+    /**
+     * Closes candidates, releases all leases and fails waiting calls with {@link IllegalStateException}. Locks that are
+     * still held are lost. Any thread or callback may call it, more than once. If the sequencer is unreachable it gives
+     * up after a few seconds, and the leases expire.
+     */
+    @Override
+    public void close() {
+        Candidate.closeAll(List.copyOf(candidates));
+        loop.close();
+    }
+
+    @Override
+    public String toString() {
+        return "FencegateConnection[" + url + "]";
+    }
+
+    int activeNames() {
+        return locks.size();
+    }
+
+    private void checkName(final String name) {
+        loop.checkOpen();
+        if (!ResourceName.isValid(Objects.requireNonNull(name, "name"))) {
+            throw new IllegalArgumentException("Invalid name '" + name + "': " + ResourceName.RULE);
+        }
+    }
+}

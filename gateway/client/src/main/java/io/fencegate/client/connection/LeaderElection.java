@@ -1,0 +1,100 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.connection.engine.ClientLoop;
+import io.fencegate.client.connection.engine.HolderWatch;
+import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.session.lease.LeaseState;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** An election whose leader is the holder of the lock with the same name. Thread-safe. */
+public final class LeaderElection {
+    private final FencedLock lock;
+    private final ClientLoop loop;
+    private final Queries queries;
+    private final Set<Candidate> candidates;
+
+    /** A running {@link #observe} call. */
+    public interface Observation extends AutoCloseable {
+        /** Stops observing. A callback that has begun runs to its end. */
+        @Override
+        void close();
+    }
+
+    LeaderElection(
+            final FencedLock lock, final ClientLoop loop, final Queries queries, final Set<Candidate> candidates) {
+        this.lock = lock;
+        this.loop = loop;
+        this.queries = queries;
+        this.candidates = candidates;
+    }
+
+    /**
+     * Waits to be elected, runs a job once on this thread, and resigns. The job is interrupted if leadership is lost.
+     *
+     * @param <E> the job's checked exception
+     * @param job the work
+     * @throws E if the job throws it
+     * @throws InterruptedException if something else interrupts this thread
+     * @throws io.fencegate.client.error.LockLostException if leadership was lost before the job ended
+     */
+    public <E extends Exception> void runAsLeader(final LeaderJob<E> job) throws E, InterruptedException {
+        Objects.requireNonNull(job, "job");
+        try (HeldLock held = lock.acquire()) {
+            final Interrupter interrupter = new Interrupter();
+            held.onLost(loss -> interrupter.fire());
+            try {
+                job.run(held);
+            } catch (final InterruptedException interrupted) {
+                held.tenure().checkNotLost();
+                throw interrupted;
+            } finally {
+                interrupter.disarm();
+            }
+            held.tenure().checkNotLost();
+        }
+    }
+
+    /**
+     * Joins the election in the background. After each revocation the candidate queues again, until it is closed.
+     *
+     * @param listener the callbacks
+     * @return the candidate, whose thread keeps the JVM alive until it or the connection is closed
+     */
+    public Candidate join(final LeaderListener listener) {
+        loop.checkOpen();
+        final Candidate candidate = new Candidate(lock, loop, Objects.requireNonNull(listener, "listener"), candidates);
+        candidate.start();
+        return candidate;
+    }
+
+    /**
+     * Asks the sequencer for the current leader.
+     *
+     * @return the leader, or empty if there is none
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
+     */
+    public Optional<Leader> leader() {
+        return leaderOf(queries.describe(lock.name()));
+    }
+
+    /**
+     * Reports the current leader and then each change, in order. Changes in quick succession may be merged.
+     *
+     * @param listener called on a background thread, with empty when there is no leader; it may block
+     * @return the observation
+     * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time
+     */
+    public Observation observe(final Consumer<Optional<Leader>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        final HolderWatch watch = new HolderWatch(loop, queries, lock.name());
+        watch.start(state -> listener.accept(leaderOf(state)));
+        return watch::close;
+    }
+
+    private Optional<Leader> leaderOf(final LeaseState state) {
+        return state.isHeld() ? Optional.of(new Leader(state.holder(), state.token())) : Optional.empty();
+    }
+}

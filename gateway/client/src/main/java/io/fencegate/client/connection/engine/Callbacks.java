@@ -1,0 +1,91 @@
+package io.fencegate.client.connection.engine;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs user code away from the event loop. Thread-safe.
+ *
+ * <p>Completions start in order on one worker. If one blocks, another worker takes over the queue, so a continuation
+ * may wait for a later future.
+ */
+public final class Callbacks {
+    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final Executor pool = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            task -> daemon("fencegate-callback", task));
+    private final Queue<Runnable> completions = new ArrayDeque<>();
+    private Object worker;
+    private long startedNs;
+
+    static Thread daemon(final String name, final Runnable task) {
+        final Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Logs a failure that has no caller to receive it. An uncaught-exception handler might halt the host. */
+    public static void report(final String message, final Throwable failure) {
+        System.getLogger("io.fencegate.client").log(System.Logger.Level.WARNING, message, failure);
+    }
+
+    /** Runs user code on this thread and logs what it throws. */
+    public static void runGuarded(final Runnable callback) {
+        try {
+            callback.run();
+        } catch (final Throwable failure) {
+            report("A Fencegate callback failed", failure);
+        }
+    }
+
+    /** Runs a callback at once, on a thread that runs nothing else meanwhile. */
+    void execute(final Runnable callback) {
+        pool.execute(() -> runGuarded(callback));
+    }
+
+    synchronized void executeInOrder(final Runnable completion) {
+        completions.add(completion);
+        if (worker == null) {
+            startWorker();
+        }
+    }
+
+    /** Replaces a blocked worker, and returns whether completions are waiting. */
+    synchronized boolean supervise() {
+        if (!completions.isEmpty() && System.nanoTime() - startedNs > STALL_NS) {
+            startWorker();
+        }
+        return !completions.isEmpty();
+    }
+
+    private void startWorker() {
+        final Object self = new Object();
+        worker = self;
+        startedNs = System.nanoTime();
+        pool.execute(() -> {
+            for (Runnable next = take(self); next != null; next = take(self)) {
+                runGuarded(next);
+            }
+        });
+    }
+
+    private synchronized Runnable take(final Object self) {
+        if (worker != self) {
+            return null;
+        }
+        startedNs = System.nanoTime();
+        if (completions.isEmpty()) {
+            worker = null;
+        }
+        return completions.poll();
+    }
+}

@@ -1,0 +1,302 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.codecs.idle.ResponseIdleStrategy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Shares one polling client between threads. Thread-safe.
+ *
+ * <p>One mutex guards the client and all tasks. Nothing waits for a server or runs user code while holding it. A
+ * background thread runs the duty cycle; blocking writers also run it when it is due, so they cannot starve renewals.
+ */
+public final class ClientLoop {
+    static final String CLOSED = "the connection was closed";
+
+    private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** Just under the time after which an embedded driver stops relying on its client's polls. */
+    private static final long REST_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
+
+    private static final int SLEEP_DIVISOR = 8;
+    private static final long CYCLE_DUE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long DRIVE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final int POLLERS_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    private final ReentrantLock mutex = new ReentrantLock();
+    private final Semaphore pollers = new Semaphore(POLLERS_MAX);
+    private final ThreadLocal<IdleStrategy> idleStrategies = ThreadLocal.withInitial(ResponseIdleStrategy::new);
+    private final List<Task> tasks = new ArrayList<>();
+    private final Callbacks callbacks = new Callbacks();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
+    private final ClientSource source;
+    private final long timeoutNs;
+    private FencegateClient client;
+    private long cycledNs = System.nanoTime();
+    private volatile long activeNs = System.nanoTime();
+    private volatile long sleepMaxNs = SLEEP_MAX_NS;
+    private volatile boolean isClosed;
+    private volatile Throwable failure;
+
+    public ClientLoop(final ClientSource source, final Duration timeout) {
+        this.source = source;
+        this.timeoutNs = timeout.toNanos();
+    }
+
+    /** Connects on the loop's thread, so that Aeron's threads are daemons too, and waits for the result. */
+    public void start() {
+        thread.start();
+        join(started);
+    }
+
+    public long clientId() {
+        return locked(() -> client.clientId());
+    }
+
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    public void checkOpen() {
+        if (isClosed) {
+            throw closedException();
+        }
+    }
+
+    /** Fails all waiters, releases all leases and waits for the client to close. */
+    public void close() {
+        isClosed = true;
+        wake();
+        stopped.join();
+    }
+
+    IllegalStateException closedException() {
+        return new IllegalStateException("The Fencegate connection is closed.", failure);
+    }
+
+    boolean hasGateway() {
+        return source.hasGateway();
+    }
+
+    void checkGateway() {
+        if (!hasGateway()) {
+            throw new IllegalStateException(
+                    "Reads and writes need a gateway: add gateway=HOST to the connection string.");
+        }
+    }
+
+    FencegateClient client() {
+        return client;
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
+    }
+
+    long timeoutNs() {
+        return timeoutNs;
+    }
+
+    NotReachableException timedOut(final String server, final String resource) {
+        return new NotReachableException(
+                "The " + server + " did not respond in time: unreachable=" + server + " resource=" + resource
+                        + " timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
+                        + ". Check that it is running at the address in the connection string.",
+                null);
+    }
+
+    void add(final Task task) {
+        update(() -> {
+            checkOpen();
+            tasks.add(task);
+        });
+    }
+
+    <T> T locked(final Supplier<T> action) {
+        mutex.lock();
+        try {
+            return action.get();
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Changes guarded state and wakes the loop to act on it. */
+    void update(final Runnable change) {
+        mutex.lock();
+        try {
+            change.run();
+        } finally {
+            mutex.unlock();
+        }
+        wake();
+    }
+
+    void wake() {
+        activeNs = System.nanoTime();
+        LockSupport.unpark(thread);
+    }
+
+    /** Polls for a result on the caller's thread. If it is slow, or enough threads poll already, the caller sleeps. */
+    <T> T drive(final CompletableFuture<T> result, final Runnable poll) {
+        if (!Thread.currentThread().isInterrupted() && pollers.tryAcquire()) {
+            try {
+                pollBriefly(result, poll);
+            } finally {
+                pollers.release();
+            }
+        }
+        if (!result.isDone()) {
+            wake();
+        }
+        return join(result);
+    }
+
+    private void pollBriefly(final CompletableFuture<?> result, final Runnable poll) {
+        final IdleStrategy idle = idleStrategies.get();
+        idle.reset();
+        final long beganNs = System.nanoTime();
+        for (long nowNs = beganNs; nowNs - beganNs < DRIVE_MAX_NS; nowNs = System.nanoTime()) {
+            if (mutex.tryLock()) {
+                try {
+                    if (nowNs - cycledNs > CYCLE_DUE_NS && !isClosed) {
+                        cycle();
+                    } else {
+                        poll.run();
+                    }
+                } finally {
+                    mutex.unlock();
+                }
+            }
+            if (result.isDone()) {
+                return;
+            }
+            idle.idle(0);
+        }
+    }
+
+    /** Waits uninterruptibly, and throws a failure unwrapped, with the caller's stack. */
+    static <T> T join(final CompletableFuture<T> result) {
+        try {
+            return result.join();
+        } catch (final CompletionException failed) {
+            if (failed.getCause() instanceof FencegateException cause) {
+                cause.fillInStackTrace();
+            }
+            LangUtil.rethrowUnchecked(failed.getCause());
+            throw failed;
+        }
+    }
+
+    private void run() {
+        try {
+            client = source.connect();
+        } catch (final Throwable unconnected) {
+            CloseHelper.quietClose(source);
+            started.completeExceptionally(unconnected);
+            return;
+        }
+        started.complete(null);
+        try {
+            while (!isClosed) {
+                idle(locked(this::cycle));
+                followServers();
+            }
+            drain();
+        } catch (final Throwable unexpected) {
+            failure = unexpected;
+            isClosed = true;
+            Callbacks.report("The Fencegate connection failed and is closed", unexpected);
+        } finally {
+            stop();
+        }
+        while (callbacks.supervise()) {
+            LockSupport.parkNanos(SLEEP_MAX_NS);
+        }
+    }
+
+    private boolean cycle() {
+        final int workCount = client.poll();
+        cycledNs = System.nanoTime();
+        boolean hasProgress = false;
+        boolean isResting = true;
+        for (int i = 0; i < tasks.size(); i++) {
+            hasProgress |= tasks.get(i).work(cycledNs);
+            isResting &= tasks.get(i).isResting();
+        }
+        sleepMaxNs = isResting ? REST_MAX_NS : SLEEP_MAX_NS;
+        tasks.removeIf(Task::isDone);
+        callbacks.supervise();
+        // A caller that polls for itself should not have to share its core with this loop.
+        if (pollers.availablePermits() < POLLERS_MAX) {
+            return false;
+        }
+        if (hasProgress) {
+            activeNs = cycledNs;
+        }
+        return hasProgress || workCount > 0;
+    }
+
+    /** Sleeps in proportion to the time since the last activity. */
+    private void idle(final boolean hasWorked) {
+        // An interrupt from the host would turn every sleep into a spin.
+        Thread.interrupted();
+        final long quietNs = System.nanoTime() - activeNs;
+        if (hasWorked || quietNs < YIELD_NS) {
+            Thread.yield();
+        } else {
+            LockSupport.parkNanos(Math.min(quietNs / SLEEP_DIVISOR, sleepMaxNs));
+        }
+    }
+
+    private void followServers() {
+        final FencegateClient replacement = source.reconnectIfMoved();
+        if (replacement != null) {
+            final FencegateClient old = client;
+            update(() -> {
+                tasks.forEach(task -> task.onClientGone("the local Fencegate restarted on other ports"));
+                client = replacement;
+            });
+            callbacks.execute(old::close);
+        }
+    }
+
+    private void drain() {
+        update(() -> tasks.forEach(Task::onClosing));
+        final long beganNs = System.nanoTime();
+        while (!locked(tasks::isEmpty) && System.nanoTime() - beganNs < CLOSE_TIMEOUT_NS) {
+            idle(locked(this::cycle));
+        }
+    }
+
+    private void stop() {
+        try {
+            update(() -> {
+                tasks.forEach(Task::onClosing);
+                tasks.forEach(task -> task.onClientGone(CLOSED));
+                tasks.clear();
+            });
+        } finally {
+            CloseHelper.quietCloseAll(client, source);
+            stopped.complete(null);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.FencegateClient;
+
+/** Supplies a connection's polling client and owns its media driver, if it has one. */
+public interface ClientSource extends AutoCloseable {
+    /** Returns a client that has reached the sequencer. */
+    FencegateClient connect();
+
+    /** Returns a client with the same clientId if the servers have moved, or else null. */
+    FencegateClient reconnectIfMoved();
+
+    boolean hasGateway();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,105 @@
+package io.fencegate.client.connection.engine;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+
+/** The locks of one connection. A name has an entry only while it is held, awaited or being released. Thread-safe. */
+public final class LockTable {
+    /** How long a timed acquire waits past its deadline to learn whether the lock is free. */
+    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Below the polling client's 256 pending acquires, so that long waits cannot block free locks. */
+    private static final int QUEUED_MAX = 192;
+
+    private final Map<String, LockSlot> slots = new HashMap<>();
+    private final Semaphore queuePermits = new Semaphore(QUEUED_MAX);
+    private final ClientLoop loop;
+
+    public LockTable(final ClientLoop loop) {
+        this.loop = loop;
+    }
+
+    public Tenure acquireUninterruptibly(final String name, final Duration ttl) {
+        return ClientLoop.join(enqueue(name, ttl, true).result);
+    }
+
+    /** Returns null if the lock is taken. */
+    public Tenure tryAcquire(final String name, final Duration ttl) {
+        return ClientLoop.join(enqueue(name, ttl, false).result);
+    }
+
+    /** Returns null if the time runs out. */
+    public Tenure acquire(final String name, final Duration ttl, final long waitNs) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        final Waiter waiter = enqueue(name, ttl, waitNs > 0);
+        try {
+            if (!await(waiter, waitNs)) {
+                updateIfWaiting(name, waiter, LockSlot::stopWaiting);
+                if (!await(waiter, GRACE_NS)) {
+                    updateIfWaiting(name, waiter, LockSlot::withdraw);
+                }
+            }
+        } catch (final InterruptedException interrupted) {
+            updateIfWaiting(name, waiter, LockSlot::withdraw);
+            final Tenure granted = waiter.result.exceptionally(failure -> null).join();
+            if (granted != null) {
+                granted.release();
+            }
+            throw interrupted;
+        }
+        return ClientLoop.join(waiter.result);
+    }
+
+    /** Returns the calling thread's tenure, even if it is lost, or null. */
+    public Tenure ofCurrentThread(final String name) {
+        return loop.locked(() -> {
+            final LockSlot slot = slots.get(name);
+            return slot == null ? null : slot.ownedBy(Thread.currentThread());
+        });
+    }
+
+    /** Returns the number of names that use memory. */
+    public int size() {
+        return loop.locked(slots::size);
+    }
+
+    private Waiter enqueue(final String name, final Duration ttl, final boolean mayWait) {
+        final Waiter waiter = new Waiter(ttl, mayWait);
+        loop.update(() -> {
+            loop.checkOpen();
+            slots.computeIfAbsent(name, this::newSlot).add(waiter);
+        });
+        return waiter;
+    }
+
+    private LockSlot newSlot(final String name) {
+        final LockSlot slot = new LockSlot(loop, name, queuePermits, () -> slots.remove(name));
+        loop.add(slot);
+        return slot;
+    }
+
+    private void updateIfWaiting(final String name, final Waiter waiter, final BiConsumer<LockSlot, Waiter> change) {
+        loop.update(() -> {
+            if (!waiter.result.isDone()) {
+                change.accept(slots.get(name), waiter);
+            }
+        });
+    }
+
+    private static boolean await(final Waiter waiter, final long waitNs) throws InterruptedException {
+        try {
+            waiter.result.get(waitNs, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (final ExecutionException | TimeoutException noTenure) {
+            return waiter.result.isDone();
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.LastRecord;
+import io.fencegate.client.PendingRead;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.session.lease.LeaseState;
+import io.fencegate.core.grant.Verdict;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/** Reads records and describes leases for any thread, without blocking the loop. */
+public final class Queries {
+    private final ClientLoop loop;
+
+    /** A gateway session carries one read at a time. */
+    private final Lane<LastRecord> reads = new Lane<>("gateway", (client, name) -> new PendingRead(client, name)::poll);
+
+    private final Lane<LeaseState> descriptions =
+            new Lane<>("sequencer", (client, name) -> client.offerDescribe(name)::state);
+
+    public Queries(final ClientLoop loop) {
+        this.loop = loop;
+        loop.add(reads);
+        loop.add(descriptions);
+    }
+
+    public Optional<LastRecord> read(final String name) {
+        loop.checkGateway();
+        try {
+            return Optional.of(reads.ask(name));
+        } catch (final RefusedException refused) {
+            if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
+    }
+
+    public LeaseState describe(final String name) {
+        return descriptions.ask(name);
+    }
+
+    /** A caller that waits for a response. */
+    private record Query<T>(String name, long createdNs, CompletableFuture<T> result) {}
+
+    /** Runs the queries to one server in order. A started query yields null until it has its response. */
+    private final class Lane<T> implements Task {
+        private final Deque<Query<T>> queries = new ArrayDeque<>();
+        private final String server;
+        private final BiFunction<FencegateClient, String, Supplier<T>> start;
+        private Supplier<T> running;
+
+        Lane(final String server, final BiFunction<FencegateClient, String, Supplier<T>> start) {
+            this.server = server;
+            this.start = start;
+        }
+
+        T ask(final String name) {
+            final Query<T> query = new Query<>(name, System.nanoTime(), new CompletableFuture<>());
+            loop.update(() -> {
+                loop.checkOpen();
+                queries.add(query);
+            });
+            return ClientLoop.join(query.result());
+        }
+
+        @Override
+        public boolean work(final long nowNs) {
+            final Query<T> query = queries.peek();
+            if (query == null) {
+                return false;
+            }
+            try {
+                if (nowNs - query.createdNs() > loop.timeoutNs()) {
+                    throw loop.timedOut(server, query.name());
+                }
+                if (running == null) {
+                    running = start.apply(loop.client(), query.name());
+                }
+                final T response = running.get();
+                if (response == null) {
+                    return false;
+                }
+                query.result().complete(response);
+            } catch (final FencegateException | IllegalStateException failure) {
+                query.result().completeExceptionally(failure);
+            }
+            queries.remove();
+            running = null;
+            return true;
+        }
+
+        @Override
+        public boolean isResting() {
+            return queries.isEmpty();
+        }
+
+        @Override
+        public boolean isDone() {
+            return loop.isClosed() && queries.isEmpty();
+        }
+
+        @Override
+        public void onClosing() {
+            queries.forEach(query -> query.result().completeExceptionally(loop.closedException()));
+            queries.clear();
+        }
+
+        @Override
+        public void onClientGone(final String reason) {
+            running = null;
+        }
+    }
+}

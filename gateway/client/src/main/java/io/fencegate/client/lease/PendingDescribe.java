@@ -1,0 +1,42 @@
+package io.fencegate.client.lease;
+
+import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseState;
+
+/** A non-blocking describe that advances whenever the client is polled. Use it on the client's thread. */
+public final class PendingDescribe {
+    private final LeaseEngine engine;
+    private final LeaseCommand command;
+
+    /**
+     * Internal: use {@code FencegateClient.offerDescribe}.
+     *
+     * @param calls the client's sequencer calls
+     * @param clientId the client's id
+     * @param resource the resource name
+     */
+    public PendingDescribe(final LeaseCalls calls, final long clientId, final String resource) {
+        Outcomes.checkName(resource);
+        engine = calls.engine();
+        command = LeaseCommand.describe(clientId, engine.requestIds().next(), resource);
+        engine.begin(command);
+    }
+
+    /**
+     * Returns the response, or throws what {@code FencegateClient.describe} throws.
+     *
+     * @return the state of the lease, or null until the response has arrived
+     */
+    public LeaseState state() {
+        if (!command.isDone()) {
+            return null;
+        }
+        if (command.isTimedOut()) {
+            throw engine.unreachable(command);
+        }
+        if (command.answer().verdict() != null) {
+            throw Outcomes.refusal(command.resource(), 0, command.answer());
+        }
+        return command.answer().state();
+    }
+}

@@ -1,0 +1,68 @@
+package io.fencegate.client.connection;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The syntax and errors of connection strings. */
+class ConnectionStringTest {
+
+    @Test
+    void appliesDefaultPorts() throws Exception {
+        final ConnectionString url = ConnectionString.parse("fencegate://a,b:9000,[::1]/?gateway=gw&ttl=2m");
+        assertEquals(Optional.of("0=a:13110,1=b:9000,2=[::1]:13110"), url.sequencerEndpoints());
+        assertEquals(Optional.of("aeron:udp?endpoint=gw:13140|control=gw:13141"), url.gatewayChannel());
+        assertEquals(Optional.of(Duration.ofMinutes(2)), url.ttl());
+
+        assertEquals(
+                Optional.of("aeron:udp?endpoint=[::1]:7|control=[::1]:5"),
+                ConnectionString.parse("fencegate:local?gateway=[::1]:7/5").gatewayChannel());
+    }
+
+    @Test
+    void hidesTheSecret() throws Exception {
+        assertEquals(
+                "fencegate://app:***@a?ttl=1s",
+                ConnectionString.parse("fencegate://app:hunter2@/:hunter2@a?ttl=1s")
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "fencgate://app:hunter2hunter2@a | must start with",
+                "fencegate:// | node 0 must be HOST",
+                "fencegate://a,,b | node 1 must be HOST",
+                "fencegate://::1 | in brackets",
+                "fencegate://a:65536 | from 1 to 65535",
+                "fencegate://a,a | given twice",
+                "fencegate://a?gatway=b | unknown parameter 'gatway'",
+                "fencegate://a?ttl=1s&ttl=2s | is given twice",
+                "fencegate://a?ttl=5 | ttl=5 must be",
+                "fencegate://a?ttl=25h | to 24h",
+                "fencegate://a?ttl | has no value",
+                "fencegate://a?gateway=b,c | one address",
+                "fencegate://a?gateway=ipc | needs aeron-dir",
+                "fencegate://a?dir=b | applies only to",
+                "fencegate://a?signature=required | needs name:secret",
+                "fencegate://a?password=hunter2 | unknown parameter",
+                "fencegate://app:hunter2 | must be a number",
+                "fencegate://hunter2@a | name:secret@",
+                "fencegate://app:x?hunter2@a | %3F",
+                "fencegate://app:hunter2%hunter2@a | percent escape"
+            })
+    void namesTheMistakeWithoutTheSecret(final String text, final String expected) {
+        final String message = assertThrows(IllegalArgumentException.class, () -> ConnectionString.parse(text))
+                .getMessage();
+        assertTrue(message.contains(expected), message);
+        assertFalse(message.contains("hunter2"), message);
+    }
+}
