@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-app</artifactId>
     <name>Fencegate :: app</name>
-    <description>the door: configuration, launch, command line</description>
+    <description>The command line and server launcher</description>
 
     <dependencies>
         <dependency>

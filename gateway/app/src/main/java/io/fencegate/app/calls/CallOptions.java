@@ -1,26 +1,44 @@
 package io.fencegate.app.calls;
 
+import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.LocalEndpoints;
+import io.fencegate.client.login.Login;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
- * The options of every command that calls a running system: whom to call, and for how long to wait.
+ * The options of every command that calls a running system: its addresses, the login and the timeout.
  */
 public final class CallOptions {
     @Mixin
     private ConfigurationOptions configuration;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description =
+                    "Connection string, such as fencegate://seq0,seq1,seq2?gateway=gw. Default: $FENCEGATE_URL, else the local 'fencegate up'.")
+    private String urlText;
 
     @Option(names = "--sequencer", paramLabel = "ENDPOINTS", description = "The sequencer's nodes: 0=host:port,…")
     private String sequencer;
@@ -34,8 +52,10 @@ public final class CallOptions {
     @Option(names = "--credentials", paramLabel = "FILE", description = "File with the name and secret to log in with.")
     private String credentials;
 
-    @Option(names = "--timeout", paramLabel = "TIME", description = "How long to wait for an answer, as 10s.")
+    @Option(names = "--timeout", paramLabel = "TIME", description = "How long to wait for a response, such as 10s.")
     private String timeout;
+
+    private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
 
     /**
      * Whether the configuration is only to be shown.
@@ -47,31 +67,87 @@ public final class CallOptions {
     }
 
     /**
-     * The folder of the system that is called.
+     * Returns the state directory of the local system.
      *
-     * @param terminal whose environment tells the user's folders
+     * @param terminal supplies the environment
      * @return an absolute path
      */
     public Path directory(final Terminal terminal) {
-        return configuration.directory(terminal);
+        return url.directory()
+                .filter(given -> !hasDirectoryFlag())
+                .map(given -> given.toAbsolutePath().normalize())
+                .orElseGet(() -> configuration.directory(terminal));
     }
 
     /**
      * Reads and freezes the configuration.
      *
-     * @param terminal whose environment tells profile and folders
+     * @param terminal supplies the environment
      * @return the configuration
      */
     public Configuration read(final Terminal terminal) {
-        final Path endpoints = StateDirectory.endpointsFile(directory(terminal));
+        url = parseUrl(terminal);
+        final List<Source> defaults = new ArrayList<>();
+        final Path endpoints = LocalEndpoints.file(directory(terminal));
+        if (url.sequencerEndpoints().isEmpty() && Files.isRegularFile(endpoints)) {
+            defaults.add(Source.file(endpoints));
+        }
         final Map<String, String> flags = new LinkedHashMap<>();
+        if (urlText == null) {
+            defaults.add(new Source(ConnectionString.VARIABLE, urlSettings()));
+        } else {
+            flags.putAll(urlSettings());
+        }
         put(flags, Settings.CLIENT_SEQUENCER_ENDPOINTS, sequencer);
         put(flags, Settings.CLIENT_GATEWAY_CHANNEL, gateway);
         put(flags, Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
         put(flags, Settings.CLIENT_CREDENTIALS_FILE, credentials);
         put(flags, Settings.CLIENT_TIMEOUT, timeout);
-        return configuration.read(
-                terminal, Files.isRegularFile(endpoints) ? List.of(Source.file(endpoints)) : List.of(), flags);
+        return configuration.read(terminal, defaults, flags);
+    }
+
+    /** Returns the login in the connection string, unless {@code --credentials} overrides it. */
+    Optional<Login> login(final boolean isSignatureRequired) {
+        return url.login()
+                .filter(login -> credentials == null)
+                .map(login -> isSignatureRequired ? login.requiringServerSignature() : login);
+    }
+
+    /** Returns the TTL in the connection string. */
+    Optional<String> ttl() {
+        return url.ttl().map(ttl -> ttl.toMillis() + "ms");
+    }
+
+    private ConnectionString parseUrl(final Terminal terminal) {
+        try {
+            if (urlText != null) {
+                return ConnectionString.parse(urlText);
+            }
+            return hasDirectoryFlag()
+                    ? url
+                    : ConnectionString.fromEnvironment(terminal.environment()).orElse(url);
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
+        }
+    }
+
+    private boolean hasDirectoryFlag() {
+        return command.findOption("--dir").getValue() != null;
+    }
+
+    private Map<String, String> urlSettings() {
+        final Map<String, String> values = new LinkedHashMap<>();
+        url.sequencerEndpoints().ifPresent(nodes -> put(values, Settings.CLIENT_SEQUENCER_ENDPOINTS, nodes));
+        url.gatewayChannel().ifPresent(channel -> put(values, Settings.CLIENT_GATEWAY_CHANNEL, channel));
+        url.replyChannel().ifPresent(channel -> put(values, Settings.CLIENT_SEQUENCER_EGRESS, channel));
+        url.aeronDirectory().ifPresent(path -> put(values, Settings.CLIENT_AERON_DIRECTORY, path.toString()));
+        url.credentialsFile().ifPresent(path -> put(values, Settings.CLIENT_CREDENTIALS_FILE, path.toString()));
+        url.timeout().ifPresent(time -> put(values, Settings.CLIENT_TIMEOUT, time.toMillis() + "ms"));
+
+        if (url.isSignatureRequired()) {
+            put(values, Settings.CLIENT_SIGNATURE_REQUIRED, "true");
+        }
+        return values;
     }
 
     private static void put(final Map<String, String> flags, final Setting<?> setting, final String text) {
