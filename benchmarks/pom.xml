@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-benchmarks</artifactId>
     <name>Fencegate :: benchmarks</name>
-    <description>the clock: JMH, latency rig, floors</description>
+    <description>Benchmarks and comparisons with other systems</description>
 
     <dependencies>
         <dependency>

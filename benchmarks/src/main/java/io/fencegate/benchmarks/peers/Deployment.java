@@ -2,8 +2,10 @@ package io.fencegate.benchmarks.peers;
 
 import io.aeron.CommonContext;
 import io.fencegate.app.process.ChildProcess;
+import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.peers.subject.ConnectionPeer;
 import io.fencegate.benchmarks.peers.subject.FencegatePeer;
 import io.fencegate.benchmarks.peers.subject.LoadProcess;
 import io.fencegate.benchmarks.peers.subject.Subject;
@@ -24,8 +26,21 @@ final class Deployment implements AutoCloseable {
         final Path directory = Files.createDirectories(parent.resolve(profile)).toAbsolutePath();
         server = new FencegateServer(launcher, profile, directory, isSynced);
         try {
-            addClient("Fencegate " + profile + " UDP", server.udpChannel(), directory.resolve("udp"));
-            addClient("Fencegate " + profile + " IPC", CommonContext.IPC_CHANNEL, directory.resolve("ipc"));
+            addClient(
+                    "Fencegate " + profile + " UDP",
+                    FencegatePeer.class,
+                    server.udpChannel(),
+                    directory.resolve("udp"));
+            addClient(
+                    "Fencegate " + profile + " IPC",
+                    FencegatePeer.class,
+                    CommonContext.IPC_CHANNEL,
+                    directory.resolve("ipc"));
+            addClient(
+                    "Fencegate " + profile + " IPC, FencedLock",
+                    ConnectionPeer.class,
+                    CommonContext.IPC_CHANNEL,
+                    directory.resolve("connection"));
         } catch (final IOException | RuntimeException ex) {
             close();
             throw ex;
@@ -47,10 +62,12 @@ final class Deployment implements AutoCloseable {
         server.close();
     }
 
-    private void addClient(final String name, final String channel, final Path directory) throws IOException {
+    private void addClient(
+            final String name, final Class<? extends Peer> adapter, final String channel, final Path directory)
+            throws IOException {
         final List<String> command = Programs.java(
                 System.getProperty("java.class.path"),
-                FencegatePeer.class.getName(),
+                adapter.getName(),
                 server.endpointsFile().toString(),
                 channel);
         command.addAll(

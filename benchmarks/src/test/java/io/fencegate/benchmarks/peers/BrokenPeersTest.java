@@ -47,23 +47,23 @@ class BrokenPeersTest {
                 system("dying", FakePeer.Dying.class, NO_LOCK),
                 system("lying", FakePeer.Lying.class, NO_LOCK),
                 system("last", FakePeer.Good.class, NO_LOCK));
-        assertEquals(8, rows.size(), rows::toString);
-        assertMeasured(rows.subList(0, 4));
+        assertEquals(11, rows.size(), rows::toString);
+        assertMeasured(rows.subList(0, 6));
         assertEquals(
                 "the lock; page cache, clients=1: p50 beside Fencegate laptop UDP",
-                rows.get(2).what());
-        assertFailed(rows.get(4), "dying, page cache", "the server is gone");
-        assertFailed(rows.get(5), "lying, page cache", "a write under a stale token was accepted");
-        assertMeasured(rows.subList(6, 8));
+                rows.get(3).what());
+        assertFailed(rows.get(6), "dying, page cache", "the server is gone");
+        assertFailed(rows.get(7), "lying, page cache", "a write under a stale token was accepted");
+        assertMeasured(rows.subList(8, 11));
         nothingIsLeft();
     }
 
     @Test
     void aLockThatRepeatsANumberFailsAndItsWritesStand() throws Exception {
         final List<Measure> rows = rows(system("repeating", FakePeer.Repeating.class, LOCK));
-        assertEquals(3, rows.size(), rows::toString);
-        assertMeasured(rows.subList(0, 2));
-        assertFailed(rows.get(2), "repeating, page cache", "a later grant is not higher: grant=20 before=20");
+        assertEquals(4, rows.size(), rows::toString);
+        assertMeasured(rows.subList(0, 3));
+        assertFailed(rows.get(3), "repeating, page cache", "a later grant is not higher: grant=20 before=20");
         nothingIsLeft();
     }
 
