@@ -23,6 +23,7 @@
         <module>gateway/sequencer</module>
         <module>gateway/storage</module>
         <module>gateway/client</module>
+        <module>gateway/testkit</module>
         <module>gateway/app</module>
         <module>benchmarks</module>
         <module>gateway/verification</module>
@@ -113,8 +114,10 @@
         <maven-failsafe-plugin.version>3.6.1</maven-failsafe-plugin.version>
         <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
         <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+        <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
         <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
+        <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
         <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
         <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
@@ -165,6 +168,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-testkit</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -530,6 +538,107 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Source jars, and javadoc jars of the public API. A doclint warning fails the build. -->
+            <id>api-docs</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <!-- Finds missing comments. Javadoc's own check also demands them on private serialized fields. -->
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>-Xdoclint:all/protected</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.lease,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>${maven-source-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>${maven-javadoc-plugin.version}</version>
+                        <configuration>
+                            <doclint>all,-missing</doclint>
+                            <failOnWarnings>true</failOnWarnings>
+                            <quiet>true</quiet>
+                            <detectOfflineLinks>false</detectOfflineLinks>
+                            <sourceFileIncludes>
+                                <include>io/fencegate/client/*.java</include>
+                                <include>io/fencegate/client/connection/*.java</include>
+                                <include>io/fencegate/client/error/*.java</include>
+                                <include>io/fencegate/client/lease/*.java</include>
+                                <include>io/fencegate/client/login/*.java</include>
+                                <include>io/fencegate/client/replay/*.java</include>
+                                <include>io/fencegate/core/grant/*.java</include>
+                                <include>io/fencegate/journal/*.java</include>
+                                <include>io/fencegate/sequencer/*.java</include>
+                                <include>io/fencegate/storage/*.java</include>
+                                <include>io/fencegate/testkit/*.java</include>
+                                <include>io/fencegate/client/session/CallTimes.java</include>
+                                <include>io/fencegate/client/session/keys/KeyChange.java</include>
+                                <include>io/fencegate/client/session/keys/LiveKeys.java</include>
+                                <include>io/fencegate/client/session/lease/HeldLease.java</include>
+                                <include>io/fencegate/client/session/lease/LeaseEvent.java</include>
+                                <include>io/fencegate/client/session/lease/LeaseLoss.java</include>
+                                <include>io/fencegate/client/session/lease/LeaseState.java</include>
+                                <include>io/fencegate/client/session/lease/SequencerLimits.java</include>
+                                <include>io/fencegate/client/session/writer/Opened.java</include>
+                                <include>io/fencegate/client/session/writer/StopReason.java</include>
+                                <include>io/fencegate/client/session/writer/WriterState.java</include>
+                                <include>io/fencegate/core/access/AccessRule.java</include>
+                                <include>io/fencegate/core/access/Principal.java</include>
+                                <include>io/fencegate/core/access/Right.java</include>
+                                <include>io/fencegate/core/login/LoginRefusal.java</include>
+                                <include>io/fencegate/journal/recovery/Checkpoint.java</include>
+                                <include>io/fencegate/journal/recovery/Cut.java</include>
+                                <include>io/fencegate/journal/recovery/JournalCorruptException.java</include>
+                                <include>io/fencegate/journal/recovery/JournalForeignException.java</include>
+                                <include>io/fencegate/journal/recovery/RecordHandler.java</include>
+                                <include>io/fencegate/journal/recovery/RecordView.java</include>
+                                <include>io/fencegate/sequencer/charter/LeaseSettings.java</include>
+                                <include>io/fencegate/sequencer/integrity/DamagedFileException.java</include>
+                                <include>io/fencegate/sequencer/login/Admission.java</include>
+                                <include>io/fencegate/sequencer/service/StopListener.java</include>
+                                <include>io/fencegate/sequencer/upkeep/Readiness.java</include>
+                                <include>io/fencegate/sequencer/upkeep/UpkeepConfig.java</include>
+                                <include>io/fencegate/storage/admission/Endpoints.java</include>
+                                <include>io/fencegate/storage/durability/Durability.java</include>
+                                <include>io/fencegate/storage/line/LineState.java</include>
+                                <include>io/fencegate/storage/recovery/FenceLimitsException.java</include>
+                                <include>io/fencegate/storage/recovery/RecoveryReport.java</include>
+                                <include>io/fencegate/storage/recovery/SealKeyMissingException.java</include>
+                                <include>io/fencegate/storage/session/SessionLimits.java</include>
+                            </sourceFileIncludes>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <id>full</id>
             <properties>

@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-codecs</artifactId>
     <name>Fencegate :: codecs</name>
-    <description>the words: SBE schemas, generated flyweights, limits</description>
+    <description>SBE codecs for the wire protocol and the journal</description>
 
     <dependencies>
         <dependency>

@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-journal</artifactId>
     <name>Fencegate :: journal</name>
-    <description>the memory: records at a rising position, and the fence log</description>
+    <description>The journal of fences and writes, on Chronicle Queue</description>
 
     <dependencies>
         <dependency>

@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-tuning</artifactId>
     <name>Fencegate :: tuning</name>
-    <description>the ground: profiles of JVM, Aeron and threads, host check</description>
+    <description>JVM options, profiles and host checks</description>
 
     <dependencies>
         <dependency>

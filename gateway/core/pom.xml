@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-core</artifactId>
     <name>Fencegate :: core</name>
-    <description>the law: tokens, grants, seals, verdicts, fence table, lease table; pure</description>
+    <description>The lease and fencing state machines</description>
 
     <dependencies>
         <dependency>

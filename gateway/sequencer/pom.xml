@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-sequencer</artifactId>
     <name>Fencegate :: sequencer</name>
-    <description>grants: the lease table in Aeron Cluster</description>
+    <description>The Raft cluster that grants leases and tokens</description>
 
     <dependencies>
         <dependency>

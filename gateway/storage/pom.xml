@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-storage</artifactId>
     <name>Fencegate :: storage</name>
-    <description>the line: ingress, fence table, journal, egress</description>
+    <description>The gateway that checks tokens and journals writes</description>
 
     <dependencies>
         <dependency>

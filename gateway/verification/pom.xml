@@ -11,7 +11,7 @@
 
     <artifactId>fencegate-verification</artifactId>
     <name>Fencegate :: verification</name>
-    <description>the proof: the rules of the house, and what no single module can test</description>
+    <description>Simulation, model checking and fault-injection tests</description>
 
     <properties>
         <!-- One more than elsewhere: nothing is tested beside this module, and half of its classes wait for leases and networks. -->
@@ -54,6 +54,11 @@
         <dependency>
             <groupId>io.fencegate</groupId>
             <artifactId>fencegate-benchmarks</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testkit</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.agrona</groupId>

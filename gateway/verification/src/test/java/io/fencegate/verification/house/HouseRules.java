@@ -24,17 +24,21 @@ final class HouseRules {
     private static final String ROOT = "io.fencegate.";
 
     /** Each module, and the packages of other modules that it may name. */
-    static final Map<String, Set<String>> MODULES = new TreeMap<>(Map.of(
-            "codecs", Set.of(),
-            "core", Set.of(),
-            "tuning", Set.of(),
-            "journal", Set.of("codecs"),
-            "sequencer", Set.of("core", "codecs"),
-            "storage", Set.of("core", "journal", "codecs"),
-            "client", Set.of("core.access", "core.grant", "core.login", "codecs"),
-            "app", Set.of("core", "codecs", "journal", "sequencer", "storage", "client", "tuning"),
-            "benchmarks", Set.of("core", "codecs", "journal", "sequencer", "storage", "client", "tuning", "app"),
-            "verification",
+    static final Map<String, Set<String>> MODULES = new TreeMap<>(Map.ofEntries(
+            Map.entry("codecs", Set.of()),
+            Map.entry("core", Set.of()),
+            Map.entry("tuning", Set.of()),
+            Map.entry("journal", Set.of("codecs")),
+            Map.entry("sequencer", Set.of("core", "codecs")),
+            Map.entry("storage", Set.of("core", "journal", "codecs")),
+            Map.entry("client", Set.of("core.access", "core.grant", "core.login", "codecs")),
+            Map.entry("testkit", Set.of("core", "codecs", "journal", "sequencer", "storage", "client")),
+            Map.entry("app", Set.of("core", "codecs", "journal", "sequencer", "storage", "client", "tuning")),
+            Map.entry(
+                    "benchmarks",
+                    Set.of("core", "codecs", "journal", "sequencer", "storage", "client", "tuning", "app")),
+            Map.entry(
+                    "verification",
                     Set.of(
                             "core",
                             "codecs",
@@ -44,7 +48,7 @@ final class HouseRules {
                             "client",
                             "tuning",
                             "app",
-                            "benchmarks")));
+                            "benchmarks"))));
 
     /** Packages that hold law: what is decided there depends on arguments alone. */
     static final List<String> PURE = List.of(

@@ -73,6 +73,7 @@ class HouseTest {
         try (Stream<Path> poms = Files.walk(ROOT, 3)) {
             poms.filter(path -> path.endsWith("pom.xml") && !path.getParent().equals(ROOT))
                     .filter(path -> !path.toString().contains("/target/"))
+                    .filter(path -> !path.startsWith(ROOT.resolve("docs")))
                     .forEach(path -> built.add(path.getParent().getFileName().toString()));
         }
         assertEquals(HouseRules.MODULES.keySet(), built);

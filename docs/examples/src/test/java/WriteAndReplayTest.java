@@ -1,0 +1,45 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testkit.FencegateExtension;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(FencegateExtension.class)
+class WriteAndReplayTest {
+    @Test
+    void theTailerReadsEveryWrite(EmbeddedFencegate fencegate) throws Exception {
+        var config = fencegate.clientConfig();
+        ZeroAllocationWriter.main(config.aeronDirectoryName(), config.ingressEndpoints());
+
+        var count = new AtomicLong();
+        var replay = new JournalReplay(write -> {
+            if (write.resource().equals("ticks")) {
+                assertEquals(count.getAndIncrement(), new UnsafeBuffer(write.payload()).getLong(0));
+            }
+        });
+        replay.replay(fencegate.journalDirectory());
+        assertEquals(100_000, count.get());
+    }
+
+    @Test
+    void theWriterAllocatesNothingPerWrite(EmbeddedFencegate fencegate) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        try (var client = FencegateClient.connect(fencegate.clientConfig());
+                var writer = client.open(client.acquire("probe", Duration.ofMinutes(1), Duration.ZERO).grant())) {
+            var example = new ZeroAllocationWriter();
+            example.write(writer, 50_000);
+            long before = threads.getCurrentThreadAllocatedBytes();
+            example.write(writer, 100_000);
+            long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+            assertTrue(allocated < 100_000, allocated + " bytes for 100,000 writes");
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package io.fencegate.testkit;
+
+import io.aeron.exceptions.AeronException;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.address.LocalEndpoints;
+import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.core.grant.Grant;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+/**
+ * A real sequencer and gateway inside the test's JVM, in a temporary directory and on free loopback ports.
+ *
+ * <p>Thread-safe, and several can run at once. A server failure is thrown by {@link #close()} and never halts the JVM.
+ */
+public final class EmbeddedFencegate implements AutoCloseable {
+    private static final int START_ATTEMPTS = 3;
+
+    private final List<FencegateConnection> connections = new ArrayList<>();
+    private final Path directory;
+    private final Servers servers;
+    private boolean isClosed;
+
+    private EmbeddedFencegate(final int nodes) throws IOException {
+        directory = Files.createTempDirectory("fencegate-");
+        servers = new Servers(directory, nodes);
+        try {
+            servers.start();
+        } catch (final Throwable failure) {
+            CloseHelper.quietClose(this);
+            throw failure;
+        }
+    }
+
+    /**
+     * Starts a one-node sequencer and a gateway, and waits until they are ready.
+     *
+     * @return the running instance
+     * @throws IllegalStateException if a required JVM flag is missing
+     */
+    public static EmbeddedFencegate start() {
+        return start(1);
+    }
+
+    /**
+     * Starts a sequencer cluster and a gateway, and waits until they are ready.
+     *
+     * @param nodes 1, 3 or 5
+     * @return the running instance
+     */
+    public static EmbeddedFencegate start(final int nodes) {
+        if (nodes != 1 && nodes != 3 && nodes != 5) {
+            throw new IllegalArgumentException("A sequencer has 1, 3 or 5 nodes, not " + nodes + ".");
+        }
+        JvmSetup.apply();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return new EmbeddedFencegate(nodes);
+            } catch (final IOException unwritable) {
+                throw new UncheckedIOException("Cannot write to java.io.tmpdir", unwritable);
+            } catch (final AeronException | IllegalStateException failure) {
+                // Another process can take a port between its choice and its use.
+                if (attempt == START_ATTEMPTS) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** {@return a connection string that reaches the gateway over IPC; append parameters with {@code &}} */
+    public String url() {
+        final String encoded = URLEncoder.encode(directory.toString(), StandardCharsets.UTF_8);
+        return ConnectionString.LOCAL + "?dir=" + encoded.replace("+", "%20").replace("%2F", "/");
+    }
+
+    /** {@return a connection string that uses UDP, as a client on another host does} */
+    public String udpUrl() {
+        return servers.udpUrl();
+    }
+
+    /**
+     * Opens a connection, which is a holder of its own.
+     *
+     * @return a connection that is closed with this instance at the latest
+     */
+    public synchronized FencegateConnection connect() {
+        checkOpen();
+        final FencegateConnection connection = FencegateConnection.connect(url());
+        connections.add(connection);
+        return connection;
+    }
+
+    /** {@return a configuration for the polling client} */
+    public ClientConfig clientConfig() {
+        final LocalEndpoints endpoints = servers.endpoints();
+        return ClientConfig.of(endpoints.aeronDirectory())
+                .withSequencer(endpoints.sequencer())
+                .withGateway(endpoints.gateway());
+    }
+
+    /** {@return the gateway's journal directory} */
+    public Path journalDirectory() {
+        return servers.journalDirectory();
+    }
+
+    /**
+     * Ends a lease now, by revoking it, and fences its holder. The holder finds out at its next write or renewal.
+     *
+     * @param name the lock, election or resource
+     * @throws IllegalStateException if nobody holds it
+     */
+    public synchronized void expireLease(final String name) {
+        checkOpen();
+        try (FencegateClient operator = FencegateClient.connect(clientConfig())) {
+            if (!operator.describe(name).isHeld()) {
+                throw new IllegalStateException("Cannot expire the lease on " + name + ": nobody holds it.");
+            }
+            final Grant fence = operator.revoke(name).grant();
+            if (servers.hasGateway()) {
+                operator.open(fence).close();
+            }
+        } catch (final StaleTokenException ignored) {
+            // The next holder has already raised the fence.
+        }
+    }
+
+    /** Stops the gateway and keeps its journal. */
+    public synchronized void stopGateway() {
+        servers.stopGateway();
+    }
+
+    /** Starts the gateway if it is stopped. */
+    public synchronized void startGateway() {
+        checkOpen();
+        servers.startGateway();
+    }
+
+    /** Stops all sequencer nodes and keeps their logs. */
+    public synchronized void stopSequencer() {
+        servers.stopSequencer();
+    }
+
+    /** Stops the sequencer's leader. The other nodes elect a new one if they are a majority. */
+    public synchronized void stopSequencerLeader() {
+        checkOpen();
+        servers.stopLeader();
+    }
+
+    /** Stops any running sequencer nodes, starts all of them, and waits for a leader. */
+    public synchronized void restartSequencer() {
+        checkOpen();
+        servers.startSequencer();
+    }
+
+    /**
+     * Closes the connections from {@link #connect()}, stops the servers and deletes their files.
+     *
+     * @throws IllegalStateException if a server failed while it ran
+     */
+    @Override
+    public synchronized void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        final boolean wasInterrupted = Thread.interrupted();
+        try {
+            CloseHelper.closeAll(() -> CloseHelper.closeAll(connections), servers);
+        } finally {
+            IoUtil.delete(directory.toFile(), true);
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void checkOpen() {
+        if (isClosed) {
+            throw new IllegalStateException("The embedded Fencegate is closed.");
+        }
+    }
+}

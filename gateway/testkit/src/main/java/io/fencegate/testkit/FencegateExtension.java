@@ -1,0 +1,58 @@
+package io.fencegate.testkit;
+
+import io.fencegate.client.connection.FencegateConnection;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * A JUnit 5 extension that supplies {@link EmbeddedFencegate} and {@link FencegateConnection} parameters.
+ *
+ * <p>A test class and its nested classes share one instance, which starts at first use. Each connection parameter is a
+ * new holder. It is closed after the test, or after the class if a constructor or {@code @BeforeAll} method took it.
+ */
+public final class FencegateExtension implements ParameterResolver {
+    private static final ExtensionContext.Namespace NAMESPACE =
+            ExtensionContext.Namespace.create(FencegateExtension.class);
+
+    /** Creates the extension. */
+    public FencegateExtension() {}
+
+    @Override
+    public boolean supportsParameter(final ParameterContext parameter, final ExtensionContext context) {
+        final Class<?> type = parameter.getParameter().getType();
+        return type == EmbeddedFencegate.class || type == FencegateConnection.class;
+    }
+
+    @Override
+    public Object resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
+        final EmbeddedFencegate fencegate = (EmbeddedFencegate) outermostClass(context)
+                .getStore(NAMESPACE)
+                .getOrComputeIfAbsent(
+                        EmbeddedFencegate.class, key -> new Resource(EmbeddedFencegate.start()), Resource.class)
+                .value();
+        if (parameter.getParameter().getType() == EmbeddedFencegate.class) {
+            return fencegate;
+        }
+        final FencegateConnection connection = FencegateConnection.connect(fencegate.url());
+        context.getStore(NAMESPACE).put(connection, new Resource(connection));
+        return connection;
+    }
+
+    private static ExtensionContext outermostClass(final ExtensionContext context) {
+        return context.getParent()
+                .filter(parent -> parent.getTestClass().isPresent())
+                .map(FencegateExtension::outermostClass)
+                .orElse(context);
+    }
+
+    /** Closed with its store. JUnit before 5.13 knows only the deprecated interface. */
+    @SuppressWarnings("deprecation")
+    private record Resource(AutoCloseable value) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            CloseHelper.close(value);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.fencegate.client.connection;
+
+import static io.fencegate.client.connection.Background.await;
+import static io.fencegate.client.connection.Background.spawn;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testkit.FencegateExtension;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Elections against real servers. */
+@ExtendWith(FencegateExtension.class)
+class LeaderElectionTest {
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+
+    @Test
+    void resignationHandsOverInOrder(final EmbeddedFencegate kit, final FencegateConnection gate) throws Exception {
+        final AtomicReference<String> observed = new AtomicReference<>();
+        gate.election("resign")
+                .observe(leader -> observed.set(
+                        leader.map(found -> Long.toString(found.clientId())).orElse("none")));
+        await(() -> "none".equals(observed.get()));
+        try (FencegateConnection other = FencegateConnection.connect(kit.url());
+                FencegateClient client = FencegateClient.connect(kit.clientConfig())) {
+            final Candidate first = gate.election("resign").join(new Recorder("a", events));
+            assertEquals("a elected", events.take());
+            final Candidate second = other.election("resign").join(new Recorder("b", events));
+            await(() -> client.describe("resign").waiters() == 1);
+            first.resign();
+            assertEquals(List.of("a revoked", "b elected"), List.of(events.take(), events.take()));
+            assertTrue(second.isLeader() && !first.isLeader());
+            await(() -> Long.toString(other.clientId()).equals(observed.get()));
+        }
+        assertEquals(List.of("b revoked", "a elected"), List.of(events.take(), events.take()));
+    }
+
+    @Test
+    void aRevokedCandidateIsElectedAgainWithANewToken(final EmbeddedFencegate kit, final FencegateConnection gate)
+            throws Exception {
+        final LeaderElection election = gate.election("revoke", Duration.ofSeconds(3));
+        election.join(new Recorder("a", events));
+        assertEquals("a elected", events.take());
+        final long token = election.leader().orElseThrow().token();
+        kit.expireLease("revoke");
+        assertEquals(List.of("a revoked", "a elected"), List.of(events.take(), events.take()));
+        assertTrue(election.leader().orElseThrow().token() > token);
+    }
+
+    @Test
+    void aJobIsInterruptedWhenLeadershipIsLost(final EmbeddedFencegate kit, final FencegateConnection gate)
+            throws Exception {
+        assertThrows(
+                LockLostException.class,
+                () -> gate.election("job", Duration.ofSeconds(3)).runAsLeader(held -> {
+                    spawn(Executors.callable(() -> kit.expireLease("job")));
+                    Thread.sleep(Long.MAX_VALUE);
+                }));
+        assertFalse(Thread.interrupted());
+    }
+
+    @Test
+    void aCandidateSurvivesAFailureAndMayCloseItsConnection(
+            final FencegateConnection gate, final FencegateConnection other) throws Exception {
+        final AtomicBoolean hasFailed = new AtomicBoolean();
+        gate.election("failing").join(held -> {
+            if (!hasFailed.getAndSet(true)) {
+                throw new IOException("thrown by the test");
+            }
+            gate.close();
+            events.add("closed");
+        });
+        assertEquals("closed", events.take());
+        assertEquals(Optional.empty(), other.election("failing").leader());
+    }
+
+    /** Blocks for as long as it is the leader. */
+    private record Recorder(String name, BlockingQueue<String> events) implements LeaderListener {
+        @Override
+        public void onElected(final HeldLock held) throws InterruptedException {
+            events.add(name + " elected");
+            Thread.sleep(Long.MAX_VALUE);
+        }
+
+        @Override
+        public void onRevoked() {
+            events.add(name + " revoked");
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.fencegate.client.connection;
+
+import static io.fencegate.client.connection.Background.await;
+import static io.fencegate.client.connection.Background.bytes;
+import static io.fencegate.client.connection.Background.failureOf;
+import static io.fencegate.client.connection.Background.spawn;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.Receipt;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testkit.FencegateExtension;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A connection while its servers stop and start. */
+@ExtendWith(FencegateExtension.class)
+class OutageTest {
+
+    @Test
+    void aDeadGatewayFailsWritesButNotRenewals(final EmbeddedFencegate kit) throws Exception {
+        try (FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=4s&ttl=3s");
+                HeldLock held = gate.lock("gateway").acquire()) {
+            kit.stopGateway();
+            final Future<HeldLock> unfenced = spawn(gate.lock("unfenced", Duration.ofHours(1))::acquire);
+            final List<Future<Receipt>> writes = new ArrayList<>();
+            assertThrows(NotReachableException.class, () -> {
+                while (writes.size() < 1_000) {
+                    writes.add(held.writeAsync(bytes(writes.size())));
+                }
+            });
+            assertEquals(256, writes.size());
+            writes.forEach(write -> assertInstanceOf(WriteUnansweredException.class, failureOf(write)));
+            assertThrows(WriteUnansweredException.class, held::flush);
+            assertInstanceOf(NotReachableException.class, failureOf(unfenced));
+            await(() -> gate.election("unfenced").leader().isEmpty());
+            assertTrue(held.isHeld());
+
+            kit.startGateway();
+            final FencegateConnection reader = kit.connect();
+            await(() -> reader.read("gateway").isPresent());
+            assertEquals(257, held.write(bytes("after")).sequence());
+        }
+    }
+
+    @Test
+    void aSequencerOutageLosesOnlyLocksWithAShorterTtl(final EmbeddedFencegate kit, final FencegateConnection gate)
+            throws Exception {
+        final CompletableFuture<LockLostException> lost = new CompletableFuture<>();
+        final HeldLock lasting = gate.lock("lasting", Duration.ofHours(1)).acquire();
+        final HeldLock brief =
+                gate.lock("brief", Duration.ofSeconds(1)).acquire().onLost(lost::complete);
+        kit.stopSequencer();
+        assertFalse(gate.lock("timed", Duration.ofHours(1)).tryLock(1, TimeUnit.MILLISECONDS));
+        assertEquals("brief", lost.get(30, TimeUnit.SECONDS).resource());
+        assertEquals(1, lasting.write(bytes("a")).sequence());
+        brief.close();
+        final Future<HeldLock> next = spawn(gate.lock("brief")::acquire);
+
+        kit.restartSequencer();
+        assertTrue(next.get().token() > brief.token());
+        assertTrue(lasting.isHeld() && !brief.isHeld());
+        await(() -> gate.activeNames() == 2);
+        assertEquals(Optional.empty(), gate.election("timed").leader());
+    }
+}

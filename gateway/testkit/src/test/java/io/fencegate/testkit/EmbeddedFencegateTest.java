@@ -1,0 +1,76 @@
+package io.fencegate.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.FencegateConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Isolation and clean-up of the kit, and the message for a missing JVM flag. */
+@Tag("jdk")
+class EmbeddedFencegateTest {
+
+    @Test
+    void instancesAreIndependentAndLeaveNoFiles() throws Exception {
+        final CompletableFuture<EmbeddedFencegate> starting = CompletableFuture.supplyAsync(EmbeddedFencegate::start);
+        final Path directory;
+        try (EmbeddedFencegate first = EmbeddedFencegate.start();
+                EmbeddedFencegate second = starting.get()) {
+            directory = first.journalDirectory().getParent();
+            assertTrue(first.connect().lock("same").tryLock());
+            assertThrows(IllegalStateException.class, () -> second.expireLease("same"));
+            assertTrue(second.connect().lock("same").tryLock());
+        }
+        assertFalse(Files.exists(directory));
+        assertThrows(IllegalStateException.class, starting.get()::connect);
+    }
+
+    @Test
+    void everyEntryPointNamesAMissingFlag() throws Exception {
+        final Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        WithoutFlag.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        assertEquals(
+                4,
+                output.lines()
+                        .filter(line -> line.contains("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"))
+                        .count(),
+                output);
+    }
+
+    /** Runs in a JVM without flags. */
+    static final class WithoutFlag {
+        private WithoutFlag() {}
+
+        public static void main(final String[] args) {
+            final List<Executable> entryPoints = List.of(
+                    EmbeddedFencegate::start,
+                    EmbeddedDriver::launch,
+                    () -> FencegateConnection.connect("fencegate://app:twelve-bytes-long@localhost"),
+                    () -> FencegateClient.connect(
+                            ClientConfig.of("unused").withCredentials("app", "twelve-bytes-long")));
+            for (final Executable entryPoint : entryPoints) {
+                System.out.println(
+                        assertThrows(IllegalStateException.class, entryPoint).getMessage());
+            }
+        }
+    }
+}
