@@ -13,7 +13,8 @@
       - A write's fixed part (header, block, length of the payload) is 36 bytes: with Aeron's 32-byte frame header it
         ends 4 bytes into the second cache line, and by itself it fits one.
       - A new field goes to the end of its block with sinceVersion; nothing is ever reused or reordered.
-      - Template ids: 1-19 client to gateway, 20-39 gateway to client, 40-59 client to sequencer, 60-99 sequencer to client.
+      - Template ids: 1-19 client to gateway, 20-39 gateway to client, 40-59 client to sequencer, 60-99 sequencer to client,
+        100-119 between a client and either server.
     -->
     <types>
         <composite name="messageHeader" description="Template identifier and length of the message root">
@@ -477,5 +478,19 @@
         <field name="clientId" id="2" type="int64" description="The client that asked"/>
         <field name="revision" id="3" type="int64" description="How often they changed; 0: they are those that the cluster began with"/>
         <field name="values" id="4" type="limitValues" description="All limits, as they are now"/>
+    </sbe:message>
+
+    <!-- between a client and either server -->
+
+    <sbe:message name="Identify" id="100" description="Names the client, and asks for HolderIdentity messages in this session; has no response">
+        <field name="requestId" id="1" type="int64" description="Returned by a sequencer that refuses the message; 0 at a gateway"/>
+        <field name="clientId" id="2" type="int64" description="The client that the label names"/>
+        <data name="label" id="3" type="nameEncoding" description="UTF-8, 0 to 128 bytes, without control characters"/>
+    </sbe:message>
+
+    <sbe:message name="HolderIdentity" id="101" description="Precedes a response that names this holder; only after Identify">
+        <field name="clientId" id="1" type="int64" description="The holder"/>
+        <data name="label" id="2" type="nameEncoding" description="As the holder sent it; empty if it sent none"/>
+        <data name="principal" id="3" type="nameEncoding" description="Under which it logged in; empty without a login"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -166,6 +166,7 @@ class WireGoldenTest {
         LimitMessages.addTo(messages);
         ReplayMessages.addTo(messages);
         LoginMessages.addTo(messages);
+        IdentityMessages.addTo(messages);
         return messages;
     }
 
