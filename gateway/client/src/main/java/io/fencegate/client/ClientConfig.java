@@ -5,6 +5,7 @@ import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.codecs.idle.ResponseIdleStrategy;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Grant;
 import java.security.SecureRandom;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import org.agrona.concurrent.IdleStrategy;
  * @param idleStrategies creates the idle strategies of blocking calls
  * @param clientIdPolicy whether clients share {@code clientId}; {@link FencegateClient#clientId()} returns the ID in
  *     use
+ * @param label the name under which operators see this client; see {@link #withLabel}
  */
 public record ClientConfig(
         String aeronDirectoryName,
@@ -44,7 +46,8 @@ public record ClientConfig(
         WriterConfig writer,
         Login login,
         Supplier<IdleStrategy> idleStrategies,
-        ClientIdPolicy clientIdPolicy) {
+        ClientIdPolicy clientIdPolicy,
+        String label) {
     /** The default egress channel: any free port on the loopback interface. */
     public static final String EGRESS_CHANNEL_DEFAULT = "aeron:udp?endpoint=localhost:0";
 
@@ -102,7 +105,8 @@ public record ClientConfig(
                 writer,
                 login,
                 IDLE_STRATEGIES_DEFAULT,
-                ClientIdPolicy.EXPLICIT);
+                ClientIdPolicy.EXPLICIT,
+                DefaultLabel.VALUE);
     }
 
     /**
@@ -122,7 +126,8 @@ public record ClientConfig(
      * @param idleStrategies creates the idle strategies of blocking calls
      * @param clientIdPolicy whether clients share {@code clientId}; {@link FencegateClient#clientId()} returns the ID
      *     in use
-     * @throws IllegalArgumentException if the connect timeout is not positive
+     * @param label the name under which operators see this client; see {@link #withLabel}
+     * @throws IllegalArgumentException if the connect timeout is not positive or the label is invalid
      */
     public ClientConfig {
         Objects.requireNonNull(aeronDirectoryName, "aeronDirectoryName");
@@ -132,6 +137,9 @@ public record ClientConfig(
         Objects.requireNonNull(login, "login");
         Objects.requireNonNull(idleStrategies, "idleStrategies");
         Objects.requireNonNull(clientIdPolicy, "clientIdPolicy");
+        if (!HolderIdentity.isLabel(label)) {
+            throw new IllegalArgumentException(HolderIdentity.LABEL_RULE);
+        }
         if (connectTimeoutNs <= 0) {
             throw new IllegalArgumentException(
                     "the connect timeout must be positive: connectTimeoutNs=" + connectTimeoutNs);
@@ -161,7 +169,8 @@ public record ClientConfig(
                 WriterConfig.DEFAULT,
                 Login.NONE,
                 IDLE_STRATEGIES_DEFAULT,
-                ClientIdPolicy.unique());
+                ClientIdPolicy.unique(),
+                DefaultLabel.VALUE);
     }
 
     /**
@@ -176,6 +185,18 @@ public record ClientConfig(
             copy.clientId = id;
             copy.clientIdPolicy = ClientIdPolicy.EXPLICIT;
         });
+    }
+
+    /**
+     * Sets the name under which operators see this client in listings, events, denials and the journal. The default is
+     * {@code host:pid}. Servers do not verify it, and it need not be unique.
+     *
+     * @param text at most 128 bytes of UTF-8 without control characters; empty for no label
+     * @return a copy with the change
+     * @throws IllegalArgumentException if the label is invalid
+     */
+    public ClientConfig withLabel(final String text) {
+        return with(copy -> copy.label = text);
     }
 
     /**
@@ -323,6 +344,7 @@ public record ClientConfig(
         private Login login;
         private Supplier<IdleStrategy> idleStrategies;
         private ClientIdPolicy clientIdPolicy;
+        private String label;
 
         Copy(final ClientConfig original) {
             aeronDirectoryName = original.aeronDirectoryName;
@@ -336,6 +358,7 @@ public record ClientConfig(
             login = original.login;
             idleStrategies = original.idleStrategies;
             clientIdPolicy = original.clientIdPolicy;
+            label = original.label;
         }
 
         ClientConfig build() {
@@ -350,7 +373,8 @@ public record ClientConfig(
                     writer,
                     login,
                     idleStrategies,
-                    clientIdPolicy);
+                    clientIdPolicy,
+                    label);
         }
     }
 }

@@ -159,7 +159,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
             if (aeron == null) {
                 return 0;
             }
-            session = new GatewaySession(aeron, gateway, config.clientId(), sessions + 1);
+            session = new GatewaySession(aeron, gateway, config.clientId(), sessions + 1, config.label());
             sessions++;
             // Another gateway may stand there by now, or have other credentials.
             helloRefusal = isFinal(helloRefusal) ? null : helloRefusal;

@@ -307,6 +307,10 @@ public abstract class CallCommand implements Callable<Integer> {
         if (clientId().isPresent()) {
             config = config.withClientId(clientId().get());
         }
+        final String label = configuration.get(Settings.CLIENT_LABEL);
+        if (!label.isEmpty()) {
+            config = config.withLabel(label);
+        }
         config = config.withLogin(login())
                 .withIdleStrategy(configuration.get(Settings.CLIENT_IDLE).strategies());
         if (hasSequencer()) {

@@ -143,7 +143,7 @@ public final class CallOptions {
         url.aeronDirectory().ifPresent(path -> put(values, Settings.CLIENT_AERON_DIRECTORY, path.toString()));
         url.credentialsFile().ifPresent(path -> put(values, Settings.CLIENT_CREDENTIALS_FILE, path.toString()));
         url.timeout().ifPresent(time -> put(values, Settings.CLIENT_TIMEOUT, time.toMillis() + "ms"));
-
+        url.label().ifPresent(label -> put(values, Settings.CLIENT_LABEL, label));
         if (url.isSignatureRequired()) {
             put(values, Settings.CLIENT_SIGNATURE_REQUIRED, "true");
         }

@@ -1,6 +1,7 @@
 package io.fencegate.app.config;
 
 import io.aeron.ChannelUri;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -34,6 +35,16 @@ public final class Readers {
      */
     public static SettingReader<String> text() {
         return text -> text;
+    }
+
+    /** Reads a holder's label, which may be empty. */
+    static SettingReader<String> label() {
+        return text -> {
+            if (!HolderIdentity.isLabel(text)) {
+                throw new IllegalArgumentException(HolderIdentity.LABEL_RULE);
+            }
+            return text;
+        };
     }
 
     /**

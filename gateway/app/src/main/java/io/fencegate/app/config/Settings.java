@@ -312,6 +312,13 @@ public final class Settings {
             "File with the name and secret that a client uses to log in to the sequencer and the"
                     + " gateway. Empty: no login.");
 
+    /** The name under which operators see a client. */
+    public static final Setting<String> CLIENT_LABEL = new Setting<>(
+            "client.label",
+            "",
+            Readers.label(),
+            "Name of the holder in leases, watch, denials and audit, at most 128 bytes. Empty: host:pid.");
+
     /** Patience of a client. */
     public static final Setting<Long> CLIENT_TIMEOUT = new Setting<>(
             "client.timeout",
@@ -399,6 +406,7 @@ public final class Settings {
                 CLIENT_GATEWAY_CHANNEL,
                 CLIENT_CREDENTIALS_FILE,
                 CLIENT_SIGNATURE_REQUIRED,
+                CLIENT_LABEL,
                 CLIENT_TIMEOUT,
                 CLIENT_IDLE);
     }

@@ -4,6 +4,7 @@ import io.fencegate.client.connection.address.GatewayAddress;
 import io.fencegate.client.connection.address.HostPort;
 import io.fencegate.client.connection.address.Parameters;
 import io.fencegate.client.login.Login;
+import io.fencegate.core.access.HolderIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -42,6 +43,7 @@ public final class ConnectionString {
     private final Login login;
     private final Optional<String> gateway;
     private final Optional<String> reply;
+    private final Optional<String> label;
 
     private final Optional<Duration> ttl;
     private final Optional<Duration> timeout;
@@ -62,6 +64,7 @@ public final class ConnectionString {
 
         gateway = parameters.get("gateway").map(GatewayAddress::toChannel);
         reply = parameters.get("reply").map(address -> "aeron:udp?endpoint=" + HostPort.parse("reply", address, 0));
+        label = parameters.get("label");
 
         ttl = parameters.duration("ttl", TTL_MIN_MS);
         timeout = parameters.duration("timeout", TIMEOUT_MIN_MS);
@@ -70,6 +73,7 @@ public final class ConnectionString {
         credentialsFile = parameters.get("credentials").map(Path::of);
         signature = parameters.get("signature");
 
+        require(HolderIdentity.isLabel(label.orElse("")), HolderIdentity.LABEL_RULE);
         require(isLocal || directory.isEmpty(), "dir applies only to " + LOCAL);
         require(
                 isLocal || aeronDirectory.isPresent() || !gateway.equals(Optional.of(GatewayAddress.IPC_CHANNEL)),
@@ -151,6 +155,11 @@ public final class ConnectionString {
     /** {@return the Aeron channel for {@code reply=host[:port]}, where the sequencer sends its responses} */
     public Optional<String> replyChannel() {
         return reply;
+    }
+
+    /** {@return {@code label}, the name under which operators see this client} */
+    public Optional<String> label() {
+        return label;
     }
 
     /** {@return {@code ttl}, the default time to live of leases} */

@@ -102,7 +102,7 @@ final class Connector implements ClientSource {
                 .withLogin(login)
                 .withWriter(WritePipeline.WRITER)
                 .withTimeouts(timeoutNs, Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS), timeoutNs / 2);
-        return config;
+        return url.label().map(config::withLabel).orElse(config);
     }
 
     private String embeddedDriver() {

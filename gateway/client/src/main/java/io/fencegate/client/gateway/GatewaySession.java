@@ -5,6 +5,7 @@ import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.codecs.WireTemplates;
+import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.core.grant.Verdict;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -29,6 +30,7 @@ public final class GatewaySession implements AutoCloseable {
     private final WriterRoutes routes = new WriterRoutes();
     private final long number;
     private final long clientId;
+    private final String label;
     private final GatewayConnection connection;
     private RequestPublisher publisher;
     private GatewaySessionState state = GatewaySessionState.CONNECTING;
@@ -41,6 +43,7 @@ public final class GatewaySession implements AutoCloseable {
     private int answersPendingMax;
     private GatewayIdentity identity;
     private boolean hasServed;
+    private boolean isIdentifyDue;
     private GatewayReply reply;
     private Verdict refusal;
     private String lossReason = "";
@@ -55,6 +58,23 @@ public final class GatewaySession implements AutoCloseable {
      * @throws io.aeron.exceptions.AeronException if the media driver is not there
      */
     public GatewaySession(final Aeron aeron, final GatewayPlace gateway, final long clientId, final long number) {
+        this(aeron, gateway, clientId, number, "");
+    }
+
+    /**
+     * Begins a session that sends a label before its first request.
+     *
+     * @param aeron client of the media driver
+     * @param gateway where it is
+     * @param clientId of the caller
+     * @param number of this session, as the caller counts them, positive
+     * @param label a valid label; empty sends none
+     * @throws io.aeron.exceptions.AeronException if the media driver is not there
+     */
+    public GatewaySession(
+            final Aeron aeron, final GatewayPlace gateway, final long clientId, final long number, final String label) {
+        this.label = label;
+        this.isIdentifyDue = !label.isEmpty();
         this.number = number;
         this.clientId = clientId;
         final AnswerAdapter adapter = new AnswerAdapter(new Answers());
@@ -86,6 +106,9 @@ public final class GatewaySession implements AutoCloseable {
         }
         if (state != GatewaySessionState.LOST && connection.isEnded()) {
             lose("ended=answers");
+        } else if (state == GatewaySessionState.ACTIVE && isIdentifyDue) {
+            isIdentifyDue = !onOffered(publisher.identify(clientId, label));
+            return workCount + (isIdentifyDue ? 0 : 1);
         } else if (state == GatewaySessionState.ACTIVE && realNs - sentNs > KEEP_ALIVE_INTERVAL_NS) {
             return workCount + (onOffered(publisher.keepAlive(clientId)) ? 1 : 0);
         }
@@ -176,7 +199,9 @@ public final class GatewaySession implements AutoCloseable {
     }
 
     private boolean hasRoom() {
-        return state == GatewaySessionState.ACTIVE && pending < answersPendingMax;
+        // Until another response has come, an old gateway's refusal of Identify may occupy one response slot.
+        final int limit = hasServed || label.isEmpty() ? answersPendingMax : Math.max(1, answersPendingMax - 1);
+        return state == GatewaySessionState.ACTIVE && !isIdentifyDue && pending < limit;
     }
 
     private boolean onOffered(final long position) {
@@ -370,6 +395,10 @@ public final class GatewaySession implements AutoCloseable {
 
         @Override
         public void onRequestRefused(final long id, final int templateId, final Verdict verdict) {
+            if (templateId == IdentifyEncoder.TEMPLATE_ID) {
+                // The first release does not know Identify, which is not counted as pending.
+                return;
+            }
             if (state == GatewaySessionState.ACTIVE) {
                 onAnswer();
                 if (id == readId) {

@@ -5,6 +5,7 @@ import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.GoodbyeEncoder;
 import io.fencegate.codecs.wire.HelloEncoder;
+import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
@@ -33,6 +34,7 @@ final class RequestPublisher {
     private final UnsafeBuffer writeFixed = new UnsafeBuffer(new byte[WireLimits.WRITE_FIXED_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final HelloEncoder hello = new HelloEncoder();
+    private final IdentifyEncoder identify = new IdentifyEncoder();
     private final OpenEncoder open = new OpenEncoder();
     private final WriteEncoder write = new WriteEncoder();
     private final ReadEncoder read = new ReadEncoder();
@@ -53,6 +55,14 @@ final class RequestPublisher {
                 .clientId(clientId)
                 .protocolVersion(WireLimits.PROTOCOL_VERSION);
         return offer(hello.encodedLength());
+    }
+
+    long identify(final long clientId, final String label) {
+        identify.wrapAndApplyHeader(buffer, 0, header)
+                .requestId(0)
+                .clientId(clientId)
+                .label(label);
+        return offer(identify.encodedLength());
     }
 
     long open(final long correlationId, final Grant grant) {
