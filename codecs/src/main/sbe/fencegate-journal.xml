@@ -2,7 +2,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.fencegate.codecs.journal"
                    id="5102"
-                   version="1"
+                   version="2"
                    semanticVersion="0.1"
                    description="What the journal and the fence log keep"
                    byteOrder="littleEndian">
@@ -66,6 +66,8 @@
         <field name="clientId" id="3" type="int64" description="Client of the grant"/>
         <field name="seal" id="4" type="int64" description="Seal of the grant; 0 without a key"/>
         <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
+        <data name="label" id="6" type="nameEncoding" sinceVersion="2" description="The session's label, 0 to 128 bytes; empty if it sent none"/>
+        <data name="principal" id="7" type="nameEncoding" sinceVersion="2" description="The session's login, 0 to 64 bytes; empty without one"/>
     </sbe:message>
 
     <sbe:message name="WriteAccepted" id="3" description="A fenced write: the resource's new content">
@@ -85,6 +87,8 @@
         <field name="omitted" id="6" type="int32" description="Refusals that were not journaled since the last one, because of the limit"/>
         <field name="verdict" id="7" type="verdictCode" description="Why it was refused"/>
         <data name="resource" id="8" type="nameEncoding" description="Name of the resource where it has no handle"/>
+        <data name="label" id="9" type="nameEncoding" sinceVersion="2" description="The session's label, 0 to 128 bytes; empty if it sent none"/>
+        <data name="principal" id="10" type="nameEncoding" sinceVersion="2" description="The session's login, 0 to 64 bytes; empty without one"/>
     </sbe:message>
 
     <sbe:message name="SegmentHeader" id="5" description="Begins every segment, on disk before its first record: no record itself, for it has no position">

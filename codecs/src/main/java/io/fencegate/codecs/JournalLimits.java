@@ -2,6 +2,7 @@ package io.fencegate.codecs;
 
 import io.fencegate.codecs.journal.EntryHeadDecoder;
 import io.fencegate.codecs.journal.FenceEntryEncoder;
+import io.fencegate.codecs.journal.FenceRaisedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.NameEncodingDecoder;
 import io.fencegate.codecs.journal.PayloadEncodingDecoder;
@@ -36,6 +37,24 @@ public final class JournalLimits {
     /** Longest record, in bytes: an accepted write with the longest payload. */
     public static final int RECORD_LENGTH_MAX = ACCEPTED_FIXED_LENGTH + WireLimits.PAYLOAD_LENGTH_MAX;
 
+    /** Longest label in a record, in bytes. */
+    public static final int LABEL_LENGTH_MAX = WireLimits.NAME_LENGTH_MAX;
+
+    /** Longest principal in a record, in bytes. */
+    public static final int PRINCIPAL_LENGTH_MAX = 64;
+
+    /** Longest resource name, label and principal with their three length prefixes, in bytes. */
+    private static final int NAMES_LENGTH_MAX = 3 * NameEncodingDecoder.varDataEncodingOffset()
+            + WireLimits.NAME_LENGTH_MAX
+            + LABEL_LENGTH_MAX
+            + PRINCIPAL_LENGTH_MAX;
+
+    /** Longest record of a raised fence, in bytes. */
+    public static final int FENCE_LENGTH_MAX = HEADER_LENGTH + FenceRaisedEncoder.BLOCK_LENGTH + NAMES_LENGTH_MAX;
+
+    /** Longest record of a refusal, in bytes. */
+    public static final int REFUSAL_LENGTH_MAX = HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH + NAMES_LENGTH_MAX;
+
     /** Length of what begins a segment, in bytes. */
     public static final int SEGMENT_HEADER_LENGTH = HEADER_LENGTH + SegmentHeaderEncoder.BLOCK_LENGTH;
 
@@ -65,9 +84,8 @@ public final class JournalLimits {
         check(
                 HEADER_LENGTH + WriteAcceptedEncoder.payloadCrcEncodingOffset() == WireLimits.CACHE_LINE_LENGTH,
                 "an accepted write's identity fits one cache line");
-        check(
-                HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH + WireLimits.NAME_LENGTH_MAX < RECORD_LENGTH_MAX,
-                "the longest refusal is a record");
+        check(FENCE_LENGTH_MAX < RECORD_LENGTH_MAX, "the longest fence is a record");
+        check(REFUSAL_LENGTH_MAX < RECORD_LENGTH_MAX, "the longest refusal is a record");
     }
 
     private JournalLimits() {}

@@ -1,5 +1,7 @@
 package io.fencegate.codecs;
 
+import io.fencegate.codecs.journal.FenceRaisedEncoder;
+import io.fencegate.codecs.journal.RequestRefusedEncoder;
 import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -25,8 +27,12 @@ public final class SchemaHistory {
     /** The sequencer's snapshots. */
     public static final SchemaHistory SNAPSHOT = new SchemaHistory(2, SnapshotBeginEncoder.SCHEMA_VERSION);
 
-    /** The journal's records. */
-    public static final SchemaHistory JOURNAL = new SchemaHistory(0, SegmentHeaderEncoder.SCHEMA_VERSION);
+    /** The journal's records. Version 2 appended a label and a principal to fences and refusals; their blocks stayed. */
+    public static final SchemaHistory JOURNAL = new SchemaHistory(
+            0,
+            SegmentHeaderEncoder.SCHEMA_VERSION,
+            new Change(FenceRaisedEncoder.TEMPLATE_ID, 2, 56),
+            new Change(RequestRefusedEncoder.TEMPLATE_ID, 2, 69));
 
     /**
      * A message that was added or extended.

@@ -2,6 +2,7 @@ package io.fencegate.codecs;
 
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
+import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
@@ -34,6 +35,9 @@ public final class WireTemplates {
 
     /** Of a goodbye. */
     public static final int GOODBYE = GoodbyeDecoder.TEMPLATE_ID;
+
+    /** Of a client's label. */
+    public static final int IDENTIFY = IdentifyDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

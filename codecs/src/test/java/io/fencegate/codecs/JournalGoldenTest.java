@@ -62,7 +62,7 @@ class JournalGoldenTest {
         golden.all().forEach((name, bytes) -> {
             header.wrap(new UnsafeBuffer(bytes), 0);
             assertEquals(5102, header.schemaId(), name);
-            assertEquals(1, header.version(), name);
+            assertEquals(2, header.version(), name);
             assertEquals(bytes.length, header.length(), name);
             final CRC32C crc = new CRC32C();
             crc.update(bytes, 4, bytes.length - 4);
@@ -94,6 +94,8 @@ class JournalGoldenTest {
         assertEquals(48, JournalLimits.RECORD_LENGTH_MIN);
         assertEquals(40, JournalLimits.SEGMENT_HEADER_LENGTH);
         assertEquals(72, JournalLimits.ACCEPTED_FIXED_LENGTH);
+        assertEquals(398, JournalLimits.FENCE_LENGTH_MAX);
+        assertEquals(411, JournalLimits.REFUSAL_LENGTH_MAX);
         assertTrue(JournalLimits.ENTRY_LENGTH_MAX < 512, "an entry fits one disk sector");
     }
 
@@ -130,6 +132,8 @@ class JournalGoldenTest {
                     .clientId(0x1202030405060708L)
                     .seal(0x1302030405060708L)
                     .resource("orders/é")
+                    .label("a:1")
+                    .principal("bo")
                     .limit();
         });
         messages.put("WriteAccepted", (buffer, header) -> {
@@ -151,6 +155,8 @@ class JournalGoldenTest {
                     .omitted(0x150B0C0D)
                     .verdict((short) 21)
                     .resource("orders/é")
+                    .label("a:1")
+                    .principal("bo")
                     .limit();
         });
     }

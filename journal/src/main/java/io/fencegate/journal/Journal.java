@@ -1,5 +1,6 @@
 package io.fencegate.journal;
 
+import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLog;
@@ -190,7 +191,7 @@ public final class Journal implements AutoCloseable {
 
         @Override
         public void appendFence(final FenceState fence) {
-            segments.makeRoomForFence(JournalAppender.FENCE_LENGTH_MAX);
+            segments.makeRoomForFence(JournalLimits.FENCE_LENGTH_MAX);
             final DirectBuffer name = fence.name();
             journal.appender.appendFenceRaised(
                     fence.handle(), fence.token(), fence.clientId(), fence.seal(), name, 0, name.capacity());

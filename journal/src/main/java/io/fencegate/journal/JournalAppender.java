@@ -2,13 +2,7 @@ package io.fencegate.journal;
 
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.journal.FenceRaisedEncoder;
-import io.fencegate.codecs.journal.GenerationStartedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
-import io.fencegate.codecs.journal.NameEncodingEncoder;
-import io.fencegate.codecs.journal.RecordHeadEncoder;
-import io.fencegate.codecs.journal.RequestRefusedEncoder;
-import io.fencegate.codecs.journal.WriteAcceptedEncoder;
 import io.fencegate.journal.fencelog.FenceLog;
 import io.fencegate.journal.queue.RecordAdapter;
 import io.fencegate.journal.segment.Segment;
@@ -27,27 +21,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * failed append the queue's state is unknown: the appender rejects further appends and the process must stop.
  */
 public final class JournalAppender {
-    static final int FENCE_LENGTH_MAX = JournalLimits.HEADER_LENGTH
-            + FenceRaisedEncoder.BLOCK_LENGTH
-            + NameEncodingEncoder.varDataEncodingOffset()
-            + WireLimits.NAME_LENGTH_MAX;
-    private static final int REFUSED_FIXED_LENGTH = JournalLimits.HEADER_LENGTH
-            + RequestRefusedEncoder.BLOCK_LENGTH
-            + NameEncodingEncoder.varDataEncodingOffset();
-    private static final int FIXED_LENGTH_MAX = Math.max(JournalLimits.ACCEPTED_FIXED_LENGTH, REFUSED_FIXED_LENGTH);
-
     private final Segments segments;
     private final FenceLog fenceLog;
     private final long generation;
     private final UnsafeBuffer buffer =
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.RECORD_LENGTH_MAX, Long.BYTES));
     private final PointerBytesStore bytes = BytesStore.nativePointer();
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final RecordHeadEncoder head = new RecordHeadEncoder();
-    private final GenerationStartedEncoder started = new GenerationStartedEncoder();
-    private final FenceRaisedEncoder raised = new FenceRaisedEncoder();
-    private final WriteAcceptedEncoder accepted = new WriteAcceptedEncoder();
-    private final RequestRefusedEncoder refused = new RequestRefusedEncoder();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder().wrap(buffer, 0);
+    private final RecordEncoder encoder = new RecordEncoder().wrap(buffer, 0);
+    private final RaisedFence anonymousFence = new RaisedFence();
     private long timestampNs;
     private long position;
     private int crc;
@@ -72,11 +54,7 @@ public final class JournalAppender {
     }
 
     void appendGenerationStarted(final long journalId, final long floor) {
-        started.wrapAndApplyHeader(buffer, 0, header)
-                .generation(generation)
-                .journalId(journalId)
-                .floor(floor);
-        append(Refusal.NO_HANDLE, started.limit(), true);
+        append(next().encodeGenerationStarted(generation, journalId, floor), true);
     }
 
     /**
@@ -99,17 +77,11 @@ public final class JournalAppender {
             final DirectBuffer payload,
             final int offset,
             final int length) {
-        checkLength("payload", length, WireLimits.PAYLOAD_LENGTH_MAX);
-        accepted.wrapAndApplyHeader(buffer, 0, header)
-                .token(token)
-                .sequence(sequence)
-                .payloadCrc(payloadCrc & 0xFFFF_FFFFL)
-                .putPayload(payload, offset, length);
-        return append(handle, accepted.limit(), false);
+        return append(next().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length), false);
     }
 
     /**
-     * Appends a raised fence; the fence log needs it too.
+     * Appends a raised fence without a label or principal; the fence log needs it too.
      *
      * @param handle of the resource
      * @param token of the fence
@@ -128,13 +100,19 @@ public final class JournalAppender {
             final DirectBuffer nameBuffer,
             final int nameOffset,
             final int nameLength) {
-        checkLength("name", nameLength, WireLimits.NAME_LENGTH_MAX);
-        raised.wrapAndApplyHeader(buffer, 0, header)
-                .token(token)
-                .clientId(clientId)
-                .seal(seal)
-                .putResource(nameBuffer, nameOffset, nameLength);
-        return append(handle, raised.limit(), true);
+        RecordEncoder.checkLength("name", nameLength, WireLimits.NAME_LENGTH_MAX);
+        return appendFenceRaised(
+                anonymousFence.grant(handle, token, clientId, seal).name(nameBuffer, nameOffset, nameLength));
+    }
+
+    /**
+     * Appends a raised fence; the fence log needs it too.
+     *
+     * @param fence borrowed
+     * @return the record's position
+     */
+    public long appendFenceRaised(final RaisedFence fence) {
+        return append(next().encodeFenceRaised(fence), true);
     }
 
     /**
@@ -144,38 +122,20 @@ public final class JournalAppender {
      * @return the record's position
      */
     public long appendRefused(final Refusal refusal) {
-        final DirectBuffer name = refusal.name();
-        checkLength("name", name.capacity(), WireLimits.NAME_LENGTH_MAX);
-        refused.wrapAndApplyHeader(buffer, 0, header)
-                .token(refusal.token())
-                .sequence(refusal.sequence())
-                .clientId(refusal.clientId())
-                .fenceToken(refusal.fenceToken())
-                .omitted(refusal.omitted())
-                .verdict((short) refusal.verdictCode())
-                .putResource(name, 0, name.capacity());
-        return append(refusal.handle(), refused.limit(), false);
+        return append(next().encodeRefused(refusal), false);
     }
 
-    private static void checkLength(final String what, final int length, final int lengthMax) {
-        if (length < 0 || length > lengthMax) {
-            throw new IllegalArgumentException(what + " is too long: length=" + length + " max=" + lengthMax);
-        }
+    /** The encoder, set up for the record after the last one. */
+    private RecordEncoder next() {
+        return encoder.head(position + 1, segments.syncedPosition(), timestampNs, crc);
     }
 
-    private long append(final int handle, final int length, final boolean isFence) {
+    private long append(final int length, final boolean isFence) {
         if (broken) {
             throw new IllegalStateException("journal is unusable after a failed append; restart the gateway");
         }
         final Segment segment = segments.take(length, isFence, position);
         final long next = position + 1;
-        head.wrap(buffer, JournalLimits.HEADER_LENGTH)
-                .position(next)
-                .syncedPosition(segments.syncedPosition())
-                .timestampNs(timestampNs)
-                .previousCrc(crc & 0xFFFF_FFFFL)
-                .handle(handle);
-        header.length(length);
         final int nextCrc = RecordAdapter.checksum(buffer, 0, length, segment.salt());
         header.crc(nextCrc & 0xFFFF_FFFFL);
         bytes.set(buffer.addressOffset(), length);
@@ -218,13 +178,14 @@ public final class JournalAppender {
     }
 
     /**
-     * Whether a write or a refusal may be appended.
+     * Whether a write or a refusal may be appended. The longest label and principal are allowed for.
      *
      * @param length of the payload or name, in bytes
      * @return false where it would use the reserve for fences
      */
     public boolean hasRoom(final int length) {
-        return segments.hasRoom(FIXED_LENGTH_MAX + length);
+        return segments.hasRoom(
+                Math.max(JournalLimits.ACCEPTED_FIXED_LENGTH + length, JournalLimits.REFUSAL_LENGTH_MAX));
     }
 
     /**
@@ -233,7 +194,7 @@ public final class JournalAppender {
      * @return false where even that is used up
      */
     public boolean hasRoomForFence() {
-        return fenceLog.hasRoom() && segments.hasRoomForFence(FENCE_LENGTH_MAX);
+        return fenceLog.hasRoom() && segments.hasRoomForFence(JournalLimits.FENCE_LENGTH_MAX);
     }
 
     /**

@@ -4,7 +4,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: a refused request to append to the journal. The name's buffer must stay valid until the append.
+ * Internal: a refused request to append to the journal. Its buffers must stay valid until the append.
  *
  * <p>Mutable and reused; not thread-safe.
  */
@@ -13,6 +13,8 @@ public final class Refusal {
     public static final int NO_HANDLE = -1;
 
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
+    private DirectBuffer label = RecordEncoder.EMPTY;
+    private DirectBuffer principal = RecordEncoder.EMPTY;
     private int verdictCode;
     private int handle;
     private long token;
@@ -42,6 +44,8 @@ public final class Refusal {
         fenceToken = 0;
         omitted = 0;
         name.wrap(0, 0);
+        label = RecordEncoder.EMPTY;
+        principal = RecordEncoder.EMPTY;
         return this;
     }
 
@@ -82,6 +86,19 @@ public final class Refusal {
         return this;
     }
 
+    /**
+     * Sets who sent the request. Both buffers are borrowed, and are used up to their capacity.
+     *
+     * @param label UTF-8, 0 to 128 bytes
+     * @param principal 0 to 64 bytes
+     * @return this
+     */
+    public Refusal identity(final DirectBuffer label, final DirectBuffer principal) {
+        this.label = label;
+        this.principal = principal;
+        return this;
+    }
+
     int verdictCode() {
         return verdictCode;
     }
@@ -112,5 +129,13 @@ public final class Refusal {
 
     DirectBuffer name() {
         return name;
+    }
+
+    DirectBuffer label() {
+        return label;
+    }
+
+    DirectBuffer principal() {
+        return principal;
     }
 }

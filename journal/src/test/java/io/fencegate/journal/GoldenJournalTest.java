@@ -75,11 +75,14 @@ class GoldenJournalTest {
         }
         try (Journal journal = Journal.open(config, rig)) {
             journal.appender().timestampNs(TimeUnit.SECONDS.toNanos(1_800_000_001));
-            rig.raise(journal, 0, "orders/\u00e9", 13);
+            rig.raise(journal, 0, "orders/\u00e9", 13, "host-b:2", "bob");
             rig.write(journal, 0, 13, 1, "world");
             journal.appender()
-                    .appendRefused(
-                            new Refusal().request(21, 11, 3, 77).resource(0, 13).omitted(2));
+                    .appendRefused(new Refusal()
+                            .request(21, 11, 3, 77)
+                            .resource(0, 13)
+                            .identity(JournalRig.utf8("host-a:1"), JournalRig.utf8("alice"))
+                            .omitted(2));
             final UnsafeBuffer name = new UnsafeBuffer("nowhere".getBytes(StandardCharsets.US_ASCII));
             journal.appender()
                     .appendRefused(new Refusal().request(20, 14, 0, 77).name(name, 0, name.capacity()));
@@ -163,9 +166,12 @@ class GoldenJournalTest {
         while (message.find()) {
             int offset = JournalLimits.HEADER_LENGTH;
             final Matcher field = FIELD.matcher(message.group(2));
+            boolean isAfterData = false;
             while (field.find()) {
                 fields++;
-                final boolean isTold = field.group(2).endsWith("Head") || page.contains(offset + " " + field.group(1));
+                final boolean isTold = field.group(2).endsWith("Head")
+                        || page.contains((isAfterData ? "then" : offset) + " " + field.group(1));
+                isAfterData = field.group().startsWith("<data");
                 if (!isTold || !page.contains(message.group(1) + " (")) {
                     missing.add(message.group(1) + ": " + offset + " " + field.group(1));
                 }

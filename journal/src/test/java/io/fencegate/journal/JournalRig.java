@@ -34,13 +34,26 @@ final class JournalRig implements RecoveryHandler {
 
     /** Raises a fence as a gateway does: in the journal and in the fence log; synced. */
     long raise(final Journal journal, final int handle, final String name, final long token) {
+        return raise(journal, handle, name, token, "", "");
+    }
+
+    long raise(
+            final Journal journal,
+            final int handle,
+            final String name,
+            final long token,
+            final String label,
+            final String principal) {
         final byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         nameBytes.putBytes(0, bytes);
         if (!journal.appender().hasRoomForFence()) {
             journal.tend(System.nanoTime());
         }
-        final long position =
-                journal.appender().appendFenceRaised(handle, token, token + 1, token + 2, nameBytes, 0, bytes.length);
+        final long position = journal.appender()
+                .appendFenceRaised(new RaisedFence()
+                        .grant(handle, token, token + 1, token + 2)
+                        .name(nameBytes, 0, bytes.length)
+                        .identity(utf8(label), utf8(principal)));
         journal.fenceLog().append(handle, token, token + 1, token + 2, nameBytes, 0, bytes.length);
         journal.fenceLog().sync();
         return position;
@@ -74,6 +87,10 @@ final class JournalRig implements RecoveryHandler {
             journal.tend(System.nanoTime());
         }
         return journal.appender().appendAccepted(handle, token, sequence, crc, scratch, 0, bytes.length);
+    }
+
+    static DirectBuffer utf8(final String text) {
+        return new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
     }
 
     static String text(final DirectBuffer bytes) {

@@ -23,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class RecordAdapter {
     private static final int LENGTH_OFFSET = MessageHeaderDecoder.lengthEncodingOffset();
+    private static final int NAME_HEAD = NameEncodingDecoder.varDataEncodingOffset();
     private static final int SCHEMA_OFFSET = MessageHeaderDecoder.schemaIdEncodingOffset();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -117,17 +118,16 @@ public final class RecordAdapter {
                         .grant(started.floor(), 0, 0);
                 return true;
             case FenceRaisedDecoder.TEMPLATE_ID:
-                if (!holdsName(buffer, block, FenceRaisedDecoder.BLOCK_LENGTH, end)) {
+                if (!holdsBlock(block, FenceRaisedDecoder.BLOCK_LENGTH, end)) {
                     return false;
                 }
                 raised.wrap(buffer, block, blockLength, version);
                 record.clear(RecordView.Kind.FENCE_RAISED).grant(raised.token(), raised.clientId(), raised.seal());
-                pointAtName(buffer, block + blockLength, end, record);
-                return true;
+                return decodeNames(buffer, block + blockLength, end, FenceRaisedDecoder.labelSinceVersion(), record);
             case WriteAcceptedDecoder.TEMPLATE_ID:
                 return decodeAccepted(buffer, block, end, record);
             case RequestRefusedDecoder.TEMPLATE_ID:
-                if (!holdsName(buffer, block, RequestRefusedDecoder.BLOCK_LENGTH, end)) {
+                if (!holdsBlock(block, RequestRefusedDecoder.BLOCK_LENGTH, end)) {
                     return false;
                 }
                 refused.wrap(buffer, block, blockLength, version);
@@ -135,8 +135,7 @@ public final class RecordAdapter {
                         .grant(refused.token(), refused.clientId(), 0)
                         .write(refused.sequence(), 0)
                         .refusal(refused.verdict(), refused.fenceToken(), refused.omitted());
-                pointAtName(buffer, block + blockLength, end, record);
-                return true;
+                return decodeNames(buffer, block + blockLength, end, RequestRefusedDecoder.labelSinceVersion(), record);
             default:
                 return false;
         }
@@ -158,21 +157,47 @@ public final class RecordAdapter {
         return true;
     }
 
-    private boolean holdsName(
-            final UnsafeBuffer buffer, final int block, final int blockLengthExpected, final int end) {
-        final int nameAt = block + header.blockLength();
-        final int nameBegin = nameAt + NameEncodingDecoder.varDataEncodingOffset();
-        if (header.blockLength() != actingLength(blockLengthExpected) || nameBegin > end) {
-            return false;
-        }
-        final int nameLength = buffer.getShort(nameAt, NameEncodingDecoder.BYTE_ORDER) & 0xFFFF;
-        return nameLength == end - nameBegin && nameLength <= WireLimits.NAME_LENGTH_MAX;
+    private boolean holdsBlock(final int block, final int newestLength, final int end) {
+        return header.blockLength() == actingLength(newestLength) && block + header.blockLength() <= end;
     }
 
-    private static void pointAtName(
-            final UnsafeBuffer buffer, final int nameAt, final int end, final RecordView record) {
-        final int nameBegin = nameAt + NameEncodingDecoder.varDataEncodingOffset();
-        record.bytes(buffer, nameBegin, end - nameBegin);
+    /** Decodes the resource name and, from the given version on, label and principal. They must end the record. */
+    private boolean decodeNames(
+            final UnsafeBuffer buffer,
+            final int nameAt,
+            final int end,
+            final int identityVersion,
+            final RecordView record) {
+        final int nameLength = textLength(buffer, nameAt, end, WireLimits.NAME_LENGTH_MAX);
+        if (nameLength < 0) {
+            return false;
+        }
+        record.bytes(buffer, nameAt + NAME_HEAD, nameLength);
+        final int labelAt = nameAt + NAME_HEAD + nameLength;
+        if (header.version() < identityVersion) {
+            return labelAt == end;
+        }
+        final int labelLength = textLength(buffer, labelAt, end, JournalLimits.LABEL_LENGTH_MAX);
+        if (labelLength < 0) {
+            return false;
+        }
+        final int principalAt = labelAt + NAME_HEAD + labelLength;
+        final int principalLength = textLength(buffer, principalAt, end, JournalLimits.PRINCIPAL_LENGTH_MAX);
+        if (principalLength < 0) {
+            return false;
+        }
+        record.labelBytes(buffer, labelAt + NAME_HEAD, labelLength)
+                .principalBytes(buffer, principalAt + NAME_HEAD, principalLength);
+        return principalAt + NAME_HEAD + principalLength == end;
+    }
+
+    /** The length of a length-prefixed text, or -1 if it exceeds its limit or the record. */
+    private static int textLength(final UnsafeBuffer buffer, final int at, final int end, final int lengthMax) {
+        if (at + NAME_HEAD > end) {
+            return -1;
+        }
+        final int length = buffer.getShort(at, NameEncodingDecoder.BYTE_ORDER) & 0xFFFF;
+        return length <= lengthMax && at + NAME_HEAD + length <= end ? length : -1;
     }
 
     /**

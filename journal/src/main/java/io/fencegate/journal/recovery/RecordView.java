@@ -30,6 +30,8 @@ public final class RecordView {
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer encoded = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer label = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer principal = new UnsafeBuffer(0, 0);
     private Kind kind = Kind.DEFECT;
     private String defect;
     private boolean isDefectOnDisk;
@@ -68,6 +70,8 @@ public final class RecordView {
         isDefectOnDisk = false;
         bytes.wrap(0, 0);
         encoded.wrap(0, 0);
+        label.wrap(0, 0);
+        principal.wrap(0, 0);
         generation = 0;
         locator = 0;
         handle = NO_HANDLE;
@@ -247,6 +251,32 @@ public final class RecordView {
         return this;
     }
 
+    /**
+     * Internal: wraps the label without copying it.
+     *
+     * @param buffer the source buffer
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return this view
+     */
+    public RecordView labelBytes(final DirectBuffer buffer, final int offset, final int length) {
+        label.wrap(buffer, offset, length);
+        return this;
+    }
+
+    /**
+     * Internal: wraps the principal without copying it.
+     *
+     * @param buffer the source buffer
+     * @param offset the offset of the first byte
+     * @param length the length in bytes
+     * @return this view
+     */
+    public RecordView principalBytes(final DirectBuffer buffer, final int offset, final int length) {
+        principal.wrap(buffer, offset, length);
+        return this;
+    }
+
     /** {@return the type of this record} */
     public Kind kind() {
         return kind;
@@ -373,5 +403,38 @@ public final class RecordView {
     /** {@return the whole record as stored, starting at its checksum; valid until the next read} */
     public DirectBuffer encoded() {
         return encoded;
+    }
+
+    /**
+     * Returns the label of the client that raised the fence or sent the refused request. The client chose it, and the
+     * gateway does not verify it. Allocates a string.
+     *
+     * @return the label; empty for other kinds, and if none was recorded
+     */
+    public String label() {
+        return text(label);
+    }
+
+    /**
+     * Returns the login name of the client that raised the fence or sent the refused request. Allocates a string.
+     *
+     * @return the principal; empty for other kinds, and if none was recorded
+     */
+    public String principal() {
+        return text(principal);
+    }
+
+    /** {@return the {@link #label()} as UTF-8, without allocating; valid until the next read} */
+    public DirectBuffer labelBytes() {
+        return label;
+    }
+
+    /** {@return the {@link #principal()} as UTF-8, without allocating; valid until the next read} */
+    public DirectBuffer principalBytes() {
+        return principal;
+    }
+
+    private static String text(final DirectBuffer utf8) {
+        return utf8.capacity() == 0 ? "" : utf8.getStringWithoutLengthUtf8(0, utf8.capacity());
     }
 }

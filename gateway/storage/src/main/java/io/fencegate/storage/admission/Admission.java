@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.exceptions.RegistrationException;
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
 import io.fencegate.storage.line.ReadPosition;
 import io.fencegate.storage.session.LoginAttempt;
 
@@ -107,6 +108,11 @@ final class Admission {
     /** With what the names begin that the client may use, once it is admitted. */
     NamePrefix prefix() {
         return login == null ? NamePrefix.NONE : login.prefix();
+    }
+
+    /** Who logged in, once the client is admitted. */
+    Principal principal() {
+        return login == null ? Principal.ANONYMOUS : login.principal();
     }
 
     /** Gives up what was asked for. */

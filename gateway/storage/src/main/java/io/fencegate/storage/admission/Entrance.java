@@ -60,7 +60,7 @@ final class Entrance {
 
     /** A client has a way for its answers, and has logged in where it must. */
     void admit(final Admission admission, final long nowNs) {
-        final Session session = new Session(limits, nowNs, admission.prefix());
+        final Session session = new Session(limits, nowNs, admission.prefix(), admission.principal());
         handover.admit(new ClientChannel(admission.requests(), admission.answers(), session, admission.read()));
     }
 

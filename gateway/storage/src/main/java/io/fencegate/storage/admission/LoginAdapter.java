@@ -12,6 +12,7 @@ import io.fencegate.codecs.wire.LoginEncodingDecoder;
 import io.fencegate.codecs.wire.LoginProofDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.line.RequestFrames;
 import io.fencegate.storage.session.LoginAttempt;
@@ -123,5 +124,10 @@ final class LoginAdapter implements ControlledFragmentHandler {
     /** With what the names begin that the client may use, once it is let in. */
     NamePrefix prefix() {
         return attempt.prefix();
+    }
+
+    /** Who logged in, once the client is let in. */
+    Principal principal() {
+        return attempt.principal();
     }
 }

@@ -17,6 +17,7 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionNumbers;
 import io.fencegate.storage.session.Sessions;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -82,6 +83,13 @@ final class LineFlow implements RequestHandler {
     }
 
     @Override
+    public void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
+        if (!session.identity().tryLabel(buffer, offset, length)) {
+            onMalformed(session, 0, WireTemplates.IDENTIFY);
+        }
+    }
+
+    @Override
     public void onOpen(final Session session, final long correlationId, final OpenRequest open) {
         final AnswerQueue answers = session.answers();
         final Answer answer = answers.reserve();
@@ -90,7 +98,7 @@ final class LineFlow implements RequestHandler {
             openBehindFence(session, answer, correlationId, open);
         } else {
             answer.openRefused(verdict, correlationId, open.token());
-            refuseOpen(answer, open);
+            refuseOpen(session, answer, open);
         }
         answers.add();
     }
@@ -218,7 +226,7 @@ final class LineFlow implements RequestHandler {
         final long fenceOffset;
         if (handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle)) {
             handle = fences.raise(open);
-            fenceOffset = recordFence(handle, open);
+            fenceOffset = recordFence(session, handle, open);
         } else {
             fences.suspend(handle, session.number());
             // The fence itself may still wait for its sync; none behind this offset is older.
@@ -227,12 +235,12 @@ final class LineFlow implements RequestHandler {
         answer.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);
     }
 
-    private long recordFence(final int handle, final OpenRequest open) {
-        recorder.appendFenceRaised(handle, open);
+    private long recordFence(final Session session, final int handle, final OpenRequest open) {
+        recorder.appendFenceRaised(handle, open, session.identity());
         return recorder.logFence(handle, open);
     }
 
-    private void refuseOpen(final Answer answer, final OpenRequest open) {
+    private void refuseOpen(final Session session, final Answer answer, final OpenRequest open) {
         final Verdict verdict = answer.verdict();
         tally.count(verdict);
         if (verdict.isAudited()) {
@@ -240,7 +248,7 @@ final class LineFlow implements RequestHandler {
             if (verdict != Verdict.BAD_SEAL) {
                 proof.tell(handle, open, answer);
             }
-            refusals.onOpen(verdict, open, handle);
+            refusals.onOpen(verdict, session, open, handle);
         }
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.storage.flow;
 
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.storage.session.SessionIdentity;
 
 /**
  * The journal and the fence log as the law appends to them. What was appended is there for every later call, and not on
@@ -25,7 +26,7 @@ public interface Recorder {
     long lastLocator();
 
     /**
-     * Whether a write or a refusal may be appended.
+     * Whether a write or a refusal may be appended, whatever the label and principal.
      *
      * @param length of the payload or name, in bytes
      * @return false where it would use the reserve for fences
@@ -52,12 +53,23 @@ public interface Recorder {
     long appendAccepted(WriteRequest write);
 
     /**
-     * Journals a raised fence; {@link #logFence} follows.
+     * Journals a raised fence without a label or principal; {@link #logFence} follows.
      *
      * @param handle of the resource
      * @param open that raised it, borrowed
      */
     void appendFenceRaised(int handle, OpenRequest open);
+
+    /**
+     * Journals a raised fence; {@link #logFence} follows. A recorder that stores identities overrides this method.
+     *
+     * @param handle of the resource
+     * @param open that raised it, borrowed
+     * @param identity of the session that sent the open, borrowed
+     */
+    default void appendFenceRaised(final int handle, final OpenRequest open, final SessionIdentity identity) {
+        appendFenceRaised(handle, open);
+    }
 
     /**
      * Adds a raised fence to the fence log.

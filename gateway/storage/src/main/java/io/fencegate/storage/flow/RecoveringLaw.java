@@ -8,6 +8,7 @@ import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
+import org.agrona.DirectBuffer;
 
 /**
  * Says RECOVERING to every hello while the journal is read: there is no generation yet, so nobody can be welcomed, and
@@ -36,6 +37,11 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
         refuse(session, Verdict.RECOVERING, correlationId, WireTemplates.HELLO);
         session.awaitHelloAgain(turnNs);
+    }
+
+    @Override
+    public void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
+        throw unwelcomed(session);
     }
 
     @Override

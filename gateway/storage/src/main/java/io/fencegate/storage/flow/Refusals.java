@@ -32,10 +32,11 @@ final class Refusals {
      * An open was refused on arrival.
      *
      * @param verdict that refused
+     * @param session that asked
      * @param open that was refused
      * @param handle of the resource, or {@link FenceTable#NO_HANDLE}
      */
-    void onOpen(final Verdict verdict, final OpenRequest open, final int handle) {
+    void onOpen(final Verdict verdict, final Session session, final OpenRequest open, final int handle) {
         if (!mayJournal(verdict, handle, open.nameLength())) {
             return;
         }
@@ -45,7 +46,7 @@ final class Refusals {
         } else {
             refusal.resource(handle, fences.tokenLeast(handle));
         }
-        append(handle);
+        append(session, handle);
     }
 
     /**
@@ -61,7 +62,7 @@ final class Refusals {
         }
         refusal.request(answer.verdict(), answer.token(), 0, session.clientId())
                 .resource(handle, fences.tokenLeast(handle));
-        append(handle);
+        append(session, handle);
     }
 
     /**
@@ -78,7 +79,7 @@ final class Refusals {
         }
         refusal.request(verdict, write.token(), write.sequence(), session.clientId())
                 .resource(handle, fences.tokenLeast(handle));
-        append(handle);
+        append(session, handle);
     }
 
     private boolean mayJournal(final Verdict verdict, final int handle, final int nameLength) {
@@ -92,7 +93,7 @@ final class Refusals {
         return true;
     }
 
-    private void append(final int handle) {
-        recorder.appendRefused(refusal.omitted(limit.takeOmitted(handle)));
+    private void append(final Session session, final int handle) {
+        recorder.appendRefused(refusal.identity(session.identity()).omitted(limit.takeOmitted(handle)));
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.storage.flow;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.session.SessionIdentity;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -14,6 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class RefusedRequest {
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private Verdict verdict;
+    private SessionIdentity identity;
     private int handle;
     private long token;
     private long sequence;
@@ -41,6 +43,11 @@ public final class RefusedRequest {
 
     RefusedRequest nameOf(final OpenRequest open) {
         name.wrap(open.nameBuffer(), open.nameOffset(), open.nameLength());
+        return this;
+    }
+
+    RefusedRequest identity(final SessionIdentity identity) {
+        this.identity = identity;
         return this;
     }
 
@@ -72,6 +79,11 @@ public final class RefusedRequest {
     /** Client of the request. @return its clientId */
     public long clientId() {
         return clientId;
+    }
+
+    /** Label and principal of the session that sent the request. @return borrowed */
+    public SessionIdentity identity() {
+        return identity;
     }
 
     /** Fence of the resource at this moment. @return 0 where it has no handle */

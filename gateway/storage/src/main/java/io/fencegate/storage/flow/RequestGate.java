@@ -5,6 +5,7 @@ import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionState;
+import org.agrona.DirectBuffer;
 
 /**
  * Lets requests pass to the law in their time: one hello, and then everything else. What comes when it may not is
@@ -33,6 +34,13 @@ final class RequestGate implements RequestHandler {
             law.onHello(session, correlationId, clientId, protocolVersion);
         } else {
             law.onMalformed(session, correlationId, WireTemplates.HELLO);
+        }
+    }
+
+    @Override
+    public void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
+        if (isWelcomed(session, WireTemplates.IDENTIFY)) {
+            law.onIdentify(session, buffer, offset, length);
         }
     }
 

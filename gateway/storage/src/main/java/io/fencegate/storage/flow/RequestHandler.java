@@ -1,12 +1,14 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.codecs.WireTemplates;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.session.Session;
+import org.agrona.DirectBuffer;
 
 /**
- * Takes requests as plain values. The session has room for an answer, and every call adds one; {@link #onKeepAlive} and
- * {@link #onGoodbye} only where they may not come. Called by the line's thread.
+ * Takes requests as plain values. The session has room for an answer, and every call adds one; {@link #onKeepAlive},
+ * {@link #onGoodbye} and {@link #onIdentify} only if they are refused. Called by the line's thread.
  */
 public interface RequestHandler {
     /**
@@ -18,6 +20,18 @@ public interface RequestHandler {
      * @param protocolVersion that the client speaks
      */
     void onHello(Session session, long correlationId, long clientId, int protocolVersion);
+
+    /**
+     * A client sends its label. By default it is refused as malformed, as the first release does.
+     *
+     * @param session that sent it
+     * @param buffer that holds the label, borrowed; the label is not checked yet
+     * @param offset of its first byte
+     * @param length in bytes
+     */
+    default void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
+        onMalformed(session, 0, WireTemplates.IDENTIFY);
+    }
 
     /**
      * A holder opens a resource.

@@ -4,6 +4,7 @@ import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
+import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
@@ -103,6 +104,9 @@ final class RequestAdapter {
             case ReadByHandleDecoder.TEMPLATE_ID:
                 onReadByHandle(session, buffer, body, bodyLength);
                 break;
+            case IdentifyDecoder.TEMPLATE_ID:
+                onIdentify(session, buffer, body, bodyLength);
+                break;
             case KeepAliveDecoder.TEMPLATE_ID:
                 if (isBlock(KeepAliveDecoder.BLOCK_LENGTH, bodyLength)) {
                     handler.onKeepAlive(session);
@@ -130,6 +134,16 @@ final class RequestAdapter {
         }
         hello.wrap(buffer, body, header.blockLength(), header.version());
         handler.onHello(session, hello.correlationId(), hello.clientId(), hello.protocolVersion());
+    }
+
+    /** The label names the session, so the message's clientId is not read. */
+    private void onIdentify(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
+        final int labelLength = nameLength(buffer, body, IdentifyDecoder.BLOCK_LENGTH, bodyLength);
+        if (labelLength < 0) {
+            handler.onMalformed(session, 0, IdentifyDecoder.TEMPLATE_ID);
+            return;
+        }
+        handler.onIdentify(session, buffer, body + header.blockLength() + NAME_HEAD, labelLength);
     }
 
     private void onOpen(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {

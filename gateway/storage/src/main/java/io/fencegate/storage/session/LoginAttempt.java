@@ -1,6 +1,7 @@
 package io.fencegate.storage.session;
 
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
@@ -40,6 +41,7 @@ public final class LoginAttempt {
     private byte[] signature;
     private LoginCheck check;
     private NamePrefix prefix;
+    private Principal claimed;
 
     /**
      * A client that has said nothing.
@@ -63,6 +65,7 @@ public final class LoginAttempt {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
         final CredentialBook book = credentials.book();
+        claimed = hello.principal();
         prefix = book.prefix(hello.principal());
         check = LoginCheck.of(LoginPlace.GATEWAY, hello, book, nonce);
         state = State.CHALLENGED;
@@ -111,6 +114,11 @@ public final class LoginAttempt {
     /** With what the names begin that the client may use. @return null before it has said its name */
     public NamePrefix prefix() {
         return prefix;
+    }
+
+    /** Who logged in. @return {@link Principal#ANONYMOUS} until the client is let in */
+    public Principal principal() {
+        return state == State.LET_IN ? claimed : Principal.ANONYMOUS;
     }
 
     /** The server signature that the client has yet to acknowledge. @return null if there is none */

@@ -1,6 +1,7 @@
 package io.fencegate.storage.session;
 
 import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.fence.FenceTable;
 import org.agrona.DirectBuffer;
 
@@ -14,6 +15,7 @@ public final class Session {
 
     private final SessionLimits limits;
     private final NamePrefix prefix;
+    private final SessionIdentity identity;
     private final AnswerQueue answers;
     private SessionState state = SessionState.HELLO_AWAITED;
     private SessionEnd end;
@@ -42,7 +44,20 @@ public final class Session {
      * @param prefix with which the names begin that it may use
      */
     public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix) {
+        this(limits, nowNs, prefix, Principal.ANONYMOUS);
+    }
+
+    /**
+     * Creates the session of a client that has been admitted and has not sent its hello.
+     *
+     * @param limits that it is held to
+     * @param nowNs of a clock that only rises, in nanoseconds
+     * @param prefix with which the names begin that it may use
+     * @param principal under which it logged in, or {@link Principal#ANONYMOUS}
+     */
+    public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
         this.limits = limits;
+        identity = new SessionIdentity(principal);
         this.prefix = prefix;
         answers = new AnswerQueue(limits.answersPendingMax());
         helloAwaitedNs = nowNs;
@@ -195,6 +210,11 @@ public final class Session {
     /** Client of this session. @return its clientId, 0 before the hello */
     public long clientId() {
         return clientId;
+    }
+
+    /** The client's label and principal. @return always the same object */
+    public SessionIdentity identity() {
+        return identity;
     }
 
     /** The wire version agreed at the hello. @return 0 before it */

@@ -141,6 +141,7 @@ class LineAllocationTest {
         client = fixture.client(ALICE);
         assertEquals("LoginAccepted ACCEPTED", WireLogin.of(client, "bob", "bob"));
         assertEquals("Welcome", client.hello().name);
+        client.sendIdentify("host-a:1");
     }
 
     private long garbageOnceWarm(final long line, final int count, final Request next) {

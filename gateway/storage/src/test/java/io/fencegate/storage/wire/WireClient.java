@@ -8,6 +8,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.codecs.wire.GoodbyeEncoder;
 import io.fencegate.codecs.wire.HelloEncoder;
+import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.LoginEncoder;
 import io.fencegate.codecs.wire.LoginProofEncoder;
@@ -91,6 +92,19 @@ final class WireClient implements AutoCloseable {
                 .clientId(clientId)
                 .protocolVersion(protocolVersion);
         send(8 + HelloEncoder.BLOCK_LENGTH);
+    }
+
+    void sendIdentify(final String label) {
+        sendIdentify(label.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void sendIdentify(final byte[] label) {
+        final IdentifyEncoder identify = new IdentifyEncoder().wrapAndApplyHeader(buffer, 0, header);
+        identify.requestId(0).clientId(clientId);
+        // By hand: the encoder rejects a label that is too long.
+        buffer.putShort(identify.limit(), (short) label.length);
+        buffer.putBytes(identify.limit() + 2, label);
+        send(identify.limit() + 2 + label.length);
     }
 
     Reply open(final String resource, final long token) {

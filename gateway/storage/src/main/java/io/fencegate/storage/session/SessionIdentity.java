@@ -1,0 +1,50 @@
+package io.fencegate.storage.session;
+
+import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.grant.ResourceName;
+import java.nio.charset.StandardCharsets;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A session's label and login principal, as the bytes that the journal stores. Neither affects a verdict.
+ *
+ * <p>The session's thread. Allocates only when it is created.
+ */
+public final class SessionIdentity {
+    private final byte[] labelBytes = new byte[HolderIdentity.LABEL_LENGTH_MAX];
+    private final UnsafeBuffer label = new UnsafeBuffer(labelBytes, 0, 0);
+    private final DirectBuffer principal;
+
+    SessionIdentity(final Principal principal) {
+        this.principal = new UnsafeBuffer(principal.name().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /**
+     * Replaces the label with a copy of the given one, if that follows {@link HolderIdentity#LABEL_RULE}.
+     *
+     * @param buffer that holds the label
+     * @param offset of its first byte
+     * @param length in bytes; 0 removes the label
+     * @return false if it is invalid, in which case the previous label stays
+     */
+    public boolean tryLabel(final DirectBuffer buffer, final int offset, final int length) {
+        if (length != 0 && !ResourceName.isValid(buffer, offset, length)) {
+            return false;
+        }
+        buffer.getBytes(offset, labelBytes, 0, length);
+        label.wrap(labelBytes, 0, length);
+        return true;
+    }
+
+    /** The label that the client sent last. @return a view of exactly its bytes; empty if there is none */
+    public DirectBuffer label() {
+        return label;
+    }
+
+    /** The name under which the client logged in. @return a view of exactly its bytes; empty without a login */
+    public DirectBuffer principal() {
+        return principal;
+    }
+}

@@ -1,0 +1,184 @@
+package io.fencegate.journal;
+
+import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.journal.FenceRaisedEncoder;
+import io.fencegate.codecs.journal.GenerationStartedEncoder;
+import io.fencegate.codecs.journal.MessageHeaderEncoder;
+import io.fencegate.codecs.journal.RecordHeadEncoder;
+import io.fencegate.codecs.journal.RequestRefusedEncoder;
+import io.fencegate.codecs.journal.WriteAcceptedEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Internal: encodes journal records into any buffer, without a journal. Choose the destination with {@link #wrap} and
+ * the record's place in the chain with {@link #head}; both apply until they are called again.
+ *
+ * <p>Every byte of a record is written. Its checksum is 0, because it depends on the salt of the segment that stores
+ * the record; see {@link io.fencegate.journal.queue.RecordAdapter#checksum}.
+ *
+ * <p>Not thread-safe. Does not allocate.
+ */
+public final class RecordEncoder {
+    static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final RecordHeadEncoder head = new RecordHeadEncoder();
+    private final GenerationStartedEncoder started = new GenerationStartedEncoder();
+    private final FenceRaisedEncoder raised = new FenceRaisedEncoder();
+    private final WriteAcceptedEncoder accepted = new WriteAcceptedEncoder();
+    private final RequestRefusedEncoder refused = new RequestRefusedEncoder();
+    private MutableDirectBuffer buffer;
+    private int offset;
+    private long position;
+    private long syncedPosition;
+    private long timestampNs;
+    private int previousCrc;
+
+    /** Creates an encoder without a destination, whose head fields are all 0. */
+    public RecordEncoder() {}
+
+    /**
+     * Sets the destination.
+     *
+     * @param buffer with room for the record; {@link JournalLimits#RECORD_LENGTH_MAX} bytes hold any
+     * @param offset of the record's first byte
+     * @return this encoder
+     */
+    public RecordEncoder wrap(final MutableDirectBuffer buffer, final int offset) {
+        this.buffer = buffer;
+        this.offset = offset;
+        return this;
+    }
+
+    /**
+     * Sets the fields that every record begins with.
+     *
+     * @param position of the record
+     * @param syncedPosition the highest position known to be on disk
+     * @param timestampNs nanoseconds since the Unix epoch
+     * @param previousCrc the stored checksum of the previous record
+     * @return this encoder
+     */
+    public RecordEncoder head(
+            final long position, final long syncedPosition, final long timestampNs, final int previousCrc) {
+        this.position = position;
+        this.syncedPosition = syncedPosition;
+        this.timestampNs = timestampNs;
+        this.previousCrc = previousCrc;
+        return this;
+    }
+
+    /**
+     * Encodes the first record of a generation.
+     *
+     * @param generation that begins
+     * @param journalId of the journal
+     * @param floor the token floor, or 0
+     * @return the record's length in bytes
+     */
+    public int encodeGenerationStarted(final long generation, final long journalId, final long floor) {
+        started.wrapAndApplyHeader(buffer, offset, header)
+                .generation(generation)
+                .journalId(journalId)
+                .floor(floor);
+        return finish(Refusal.NO_HANDLE, started.limit());
+    }
+
+    /**
+     * Encodes an accepted write.
+     *
+     * @param handle of the resource
+     * @param token of the write
+     * @param sequence of the write
+     * @param payloadCrc CRC32C of the payload
+     * @param payload buffer that holds the payload
+     * @param payloadOffset of its first byte
+     * @param payloadLength in bytes, 0 to 65,536
+     * @return the record's length in bytes
+     * @throws IllegalArgumentException if the payload is too long
+     */
+    public int encodeAccepted(
+            final int handle,
+            final long token,
+            final long sequence,
+            final int payloadCrc,
+            final DirectBuffer payload,
+            final int payloadOffset,
+            final int payloadLength) {
+        checkLength("payload", payloadLength, WireLimits.PAYLOAD_LENGTH_MAX);
+        accepted.wrapAndApplyHeader(buffer, offset, header)
+                .token(token)
+                .sequence(sequence)
+                .payloadCrc(payloadCrc & 0xFFFF_FFFFL)
+                .putPayload(payload, payloadOffset, payloadLength);
+        return finish(handle, accepted.limit());
+    }
+
+    /**
+     * Encodes a raised fence.
+     *
+     * @param fence borrowed
+     * @return the record's length in bytes, at most {@link JournalLimits#FENCE_LENGTH_MAX}
+     * @throws IllegalArgumentException if the name, label or principal is too long
+     */
+    public int encodeFenceRaised(final RaisedFence fence) {
+        checkLengths(fence.name(), fence.label(), fence.principal());
+        raised.wrapAndApplyHeader(buffer, offset, header)
+                .token(fence.token())
+                .clientId(fence.clientId())
+                .seal(fence.seal())
+                .putResource(fence.name(), 0, fence.name().capacity())
+                .putLabel(fence.label(), 0, fence.label().capacity())
+                .putPrincipal(fence.principal(), 0, fence.principal().capacity());
+        return finish(fence.handle(), raised.limit());
+    }
+
+    /**
+     * Encodes a refusal.
+     *
+     * @param refusal borrowed
+     * @return the record's length in bytes, at most {@link JournalLimits#REFUSAL_LENGTH_MAX}
+     * @throws IllegalArgumentException if the name, label or principal is too long
+     */
+    public int encodeRefused(final Refusal refusal) {
+        checkLengths(refusal.name(), refusal.label(), refusal.principal());
+        refused.wrapAndApplyHeader(buffer, offset, header)
+                .token(refusal.token())
+                .sequence(refusal.sequence())
+                .clientId(refusal.clientId())
+                .fenceToken(refusal.fenceToken())
+                .omitted(refusal.omitted())
+                .verdict((short) refusal.verdictCode())
+                .putResource(refusal.name(), 0, refusal.name().capacity())
+                .putLabel(refusal.label(), 0, refusal.label().capacity())
+                .putPrincipal(refusal.principal(), 0, refusal.principal().capacity());
+        return finish(refusal.handle(), refused.limit());
+    }
+
+    private int finish(final int handle, final int limit) {
+        final int length = limit - offset;
+        header.crc(0).length(length);
+        head.wrap(buffer, offset + JournalLimits.HEADER_LENGTH)
+                .position(position)
+                .syncedPosition(syncedPosition)
+                .timestampNs(timestampNs)
+                .previousCrc(previousCrc & 0xFFFF_FFFFL)
+                .handle(handle);
+        return length;
+    }
+
+    private static void checkLengths(final DirectBuffer name, final DirectBuffer label, final DirectBuffer principal) {
+        checkLength("name", name.capacity(), WireLimits.NAME_LENGTH_MAX);
+        checkLength("label", label.capacity(), JournalLimits.LABEL_LENGTH_MAX);
+        checkLength("principal", principal.capacity(), JournalLimits.PRINCIPAL_LENGTH_MAX);
+    }
+
+    static void checkLength(final String what, final int length, final int lengthMax) {
+        if (length < 0 || length > lengthMax) {
+            throw new IllegalArgumentException(what + " is too long: length=" + length + " max=" + lengthMax);
+        }
+    }
+}
