@@ -69,6 +69,27 @@ class SystemTest {
     }
 
     @Test
+    void theTtlOfTheConnectionStringAppliesUnlessTheOptionIsGiven() {
+        final String url = "fencegate:local?ttl=5s";
+        assertTrue(acquired("ttl-of-url", "--url", url).contains(".5000."));
+        assertTrue(acquired("ttl-of-option", "--url", url, "--ttl", "7s").contains(".7000."));
+    }
+
+    @Test
+    void aConnectionStringWithoutAGatewayIsNamedAsTheCause() {
+        final InProcess read = InProcess.run("read", "orders", "--url", "fencegate://localhost:1");
+        assertEquals(3, read.exitCode());
+        assertTrue(read.err().contains("add gateway=HOST"), read.err());
+    }
+
+    @Test
+    void aMisplacedConnectionStringIsQuotedWithoutItsSecret() {
+        final InProcess read = InProcess.run("read", "orders", "fencegate://ann:a-long-secret@localhost:1");
+        assertEquals(2, read.exitCode());
+        assertTrue(read.err().contains("'fencegate://ann:***@localhost:1'"), read.err());
+    }
+
+    @Test
     void aSecondHolderFencesTheFirstOne() {
         final String first = acquired("orders", "--ttl", "300ms");
         final InProcess hello = call("hello\n", "write", "orders", "--ticket", first);

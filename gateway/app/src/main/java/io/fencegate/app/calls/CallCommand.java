@@ -109,6 +109,11 @@ public abstract class CallCommand implements Callable<Integer> {
         }
     }
 
+    /** {@return the TTL in the connection string} */
+    protected final Optional<String> ttlOfUrl() {
+        return options.ttl();
+    }
+
     /** Checks the command's own parameters before anything is connected. */
     protected abstract void prepare();
 
@@ -348,6 +353,10 @@ public abstract class CallCommand implements Callable<Integer> {
         final boolean known = side != Side.GATEWAY
                 ? !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
                 : !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        if (!known && options.hasRemoteUrl()) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE, "the connection string names no gateway; add gateway=HOST to it");
+        }
         if (!known) {
             final Optional<String> denial =
                     FileAccess.denial(StateDirectory.endpointsFile(options.directory(terminal)), AccessMode.READ);

@@ -118,6 +118,11 @@ public final class CallOptions {
         return url.ttl().map(ttl -> ttl.toMillis() + "ms");
     }
 
+    /** Returns whether a connection string names the sequencer, so that the local system is not used. */
+    boolean hasRemoteUrl() {
+        return url.sequencerEndpoints().isPresent();
+    }
+
     private ConnectionString parseUrl(final Terminal terminal) {
         try {
             if (urlText != null) {

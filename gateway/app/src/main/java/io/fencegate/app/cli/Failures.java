@@ -4,6 +4,7 @@ import io.fencegate.app.config.ConfigurationException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -20,6 +21,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String JSON_OPTION = "--json";
     private static final int CAUSES_MAX = 4;
+    private static final Pattern URL_LOGIN = Pattern.compile("(fencegate://[^:@\\s]*:)\\S*@");
 
     private final Terminal terminal;
 
@@ -104,7 +106,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         return text.toString();
     }
 
-    private int report(final ExitCode code, final String message, final JsonObject details, final boolean json) {
+    private int report(final ExitCode code, final String text, final JsonObject details, final boolean json) {
+        // A connection string in the wrong place is quoted like any other argument.
+        final String message = URL_LOGIN.matcher(text).replaceAll("$1***@");
         final boolean isTold = json && details != null && isPrinted(details.put("message", message));
         if (json && !isTold) {
             final String line = new JsonObject()

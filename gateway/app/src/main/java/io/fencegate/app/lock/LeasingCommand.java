@@ -25,14 +25,15 @@ import picocli.CommandLine.Parameters;
 abstract class LeasingCommand extends CallCommand {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final String TTL_DEFAULT = "30s";
+
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the resource: UTF-8, 1 to 128 bytes.")
     private String name;
 
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            defaultValue = "30s",
-            description = "Time to live, 50ms to 24h. Default: ${DEFAULT-VALUE}.")
+            description = "Time to live, 50ms to 24h. Default: the connection string's ttl, else " + TTL_DEFAULT + ".")
     private String ttl;
 
     @Option(
@@ -53,6 +54,7 @@ abstract class LeasingCommand extends CallCommand {
     @Override
     protected void prepare() {
         requireName(name);
+        ttl = ttl != null ? ttl : ttlOfUrl().orElse(TTL_DEFAULT);
         timeToLive = Durations.read("--ttl", ttl, 50);
         patience = Durations.read("--wait", wait, 0);
     }
