@@ -99,7 +99,8 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Reads the last accepted record, after this holder's earlier writes. It may be a previous holder's.
+     * Reads the last accepted record, after this holder's earlier writes. It may be a previous holder's. Reads
+     * are not fenced: until this holder learns that it lost the lock, it may also be a successor's.
      *
      * @return the record, or empty if none was ever written
      * @throws LockLostException if the lock is lost
