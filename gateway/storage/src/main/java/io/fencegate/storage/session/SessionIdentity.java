@@ -3,7 +3,6 @@ package io.fencegate.storage.session;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.ResourceName;
-import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -15,10 +14,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SessionIdentity {
     private final byte[] labelBytes = new byte[HolderIdentity.LABEL_LENGTH_MAX];
     private final UnsafeBuffer label = new UnsafeBuffer(labelBytes, 0, 0);
-    private final DirectBuffer principal;
+    private final UnsafeBuffer principal;
 
     SessionIdentity(final Principal principal) {
-        this.principal = new UnsafeBuffer(principal.name().getBytes(StandardCharsets.US_ASCII));
+        this.principal = new UnsafeBuffer(new byte[principal.name().length()]);
+        this.principal.putStringWithoutLengthAscii(0, principal.name());
     }
 
     /**
