@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
@@ -86,6 +87,78 @@ class AuditTest implements RecoveryHandler {
         assertTrue(audit(0, "--json").out().contains("\"resource\":\"=1+1\""));
     }
 
+    /** Positions 7 to 13: a fence, a write and a refusal with identities, then two fences with a write each. */
+    private void writeIdentities() {
+        try (Journal journal = open()) {
+            raise(journal, 8, "=a,1", "@alice");
+            journal.appender().appendAccepted(0, 8, 1, 0, bytes, 0, 0);
+            journal.appender()
+                    .appendRefused(new Refusal()
+                            .request(21, TOKEN, 3, 0xCD)
+                            .resource(0, 8)
+                            .identity(utf8("007"), utf8("bob")));
+            raise(journal, 9, "", "");
+            journal.appender().appendAccepted(0, 9, 1, 0, bytes, 0, 0);
+            raise(journal, 10, "h\u00f6st \"b\"", "");
+            journal.appender().appendAccepted(0, 10, 1, 0, bytes, 0, 0);
+        }
+    }
+
+    private void raise(final Journal journal, final long token, final String label, final String principal) {
+        final UnsafeBuffer name = utf8("one, \"two\"");
+        journal.appender()
+                .appendFenceRaised(new RaisedFence()
+                        .grant(0, token, 0xEF, 0)
+                        .name(name, 0, name.capacity())
+                        .identity(utf8(label), utf8(principal)));
+        journal.fenceLog().append(0, token, 0xEF, 0, name, 0, name.capacity());
+        journal.fenceLog().sync();
+    }
+
+    private static UnsafeBuffer utf8(final String text) {
+        return new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** What follows the first match of a pattern in each line. */
+    private List<String> lineEnds(final String pattern, final String... options) {
+        return audit(0, options)
+                .out()
+                .lines()
+                .map(line -> line.replaceFirst("^.*?" + pattern, ""))
+                .toList();
+    }
+
+    @Test
+    void showsLabelAndPrincipalInEveryFormat() {
+        writeIdentities();
+        final String alice = ",\"label\":\"=a,1\",\"principal\":\"@alice\"}";
+        final String host = ",\"label\":\"h\u00f6st \\\"b\\\"\"}";
+        assertEquals(
+                List.of(
+                        alice,
+                        alice,
+                        ",\"fenceTokenText\":\"8\",\"label\":\"007\",\"principal\":\"bob\"}",
+                        "}",
+                        "}",
+                        host,
+                        host),
+                lineEnds("\"tokenText\":\"\\d+\"", "--json", "--from", "7"));
+        assertEquals(
+                List.of("fenceTokenText,label,principal", ",\"'=a,1\",'@alice", ",\"'=a,1\",'@alice", "'8,007,bob"),
+                lineEnds(",(tokenText|'\\d+),", "--format", "csv", "--from", "7", "--to", "9"));
+        assertEquals(
+                List.of("label|principal", "=a,1|@alice", "=a,1|@alice", "007|bob"),
+                lineEnds(" (?=label|=a|007 )", "--from", "7", "--to", "9").stream()
+                        .map(end -> end.replaceAll(" +", "|"))
+                        .toList());
+    }
+
+    @Test
+    void aWriteHasNoIdentityIfItsFenceIsOutsideTheRange() {
+        writeIdentities();
+        assertEquals(List.of("}"), lineEnds("\"tokenText\":\"8\"", "--json", "--from", "8", "--to", "8"));
+    }
+
     @Test
     void retainRefusesMonths() {
         final InProcess retain = InProcess.run("journal", "retain", directory.toString(), "--older-than", "1M");
@@ -97,9 +170,9 @@ class AuditTest implements RecoveryHandler {
     void printsWhatIsAskedFor() {
         assertEquals(
                 List.of(
-                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText",
-                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,",
-                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7"),
+                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText,label,principal",
+                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,,,",
+                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7,,"),
                 audit(0, "--format", "csv", "--from", "3", "--to", "4")
                         .out()
                         .lines()

@@ -297,6 +297,8 @@ class SystemTest {
         assertEquals(0, json.exitCode(), json.err());
         assertEquals(List.of("fenceRaised", "writeAccepted", "writeAccepted"), field(json.out(), "kind"));
         assertEquals(List.of("1", "2"), field(json.out(), "sequence"));
+        final String label = "\"label\":\"[^\"]+:" + ProcessHandle.current().pid() + "\"";
+        assertTrue(json.out().lines().allMatch(row -> row.matches(".*" + label + ".*")), json.out());
         assertEquals(4, csv.out().lines().count(), csv.out());
         assertTrue(csv.out().startsWith("position,generation,time,kind,resource,token,"), csv.out());
         assertEquals("", nothing.out());

@@ -33,7 +33,11 @@ enum Column {
     /** The token as a string, for readers that round large numbers. */
     TOKEN_TEXT("tokenText", 0, false),
     /** The fence as a string. */
-    FENCE_TOKEN_TEXT("fenceTokenText", 0, false);
+    FENCE_TOKEN_TEXT("fenceTokenText", 0, false),
+    /** Label of the client that raised the fence or was refused; on a write, that of its fence. */
+    LABEL("label", -24, false),
+    /** Login name of the same client. */
+    PRINCIPAL("principal", -9, false);
 
     private final String word;
     private final int width;

@@ -19,6 +19,7 @@ final class RowPrinter {
     private static final HexFormat HEX = HexFormat.of();
 
     private final StringBuilder rows = new StringBuilder(ROWS_LENGTH);
+    private final RecordIdentities identities = new RecordIdentities();
     private final Terminal terminal;
     private final RowFormat format;
     private long second = Long.MIN_VALUE;
@@ -62,6 +63,9 @@ final class RowPrinter {
         cell(Column.OMITTED, number(record.omitted()));
         cell(Column.TOKEN_TEXT, token);
         cell(Column.FENCE_TOKEN_TEXT, fenceToken);
+        final RecordIdentities.Identity identity = identities.next(record);
+        cell(Column.LABEL, identity.label());
+        cell(Column.PRINCIPAL, identity.principal());
         format.end(rows);
         if (rows.length() >= ROWS_LENGTH) {
             flush();
