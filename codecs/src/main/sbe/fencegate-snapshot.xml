@@ -11,7 +11,8 @@
       SnapshotLimits (none where they never changed), the SnapshotAccesses of who may do what (the count of changes, then each rule; none where there are no rules), each
       SnapshotClient with its
       SnapshotEndeds and SnapshotAnswers, each SnapshotLease with its SnapshotWaits, the SnapshotWatches, the
-      SnapshotRoutes, SnapshotFeatures, SnapshotEnd: whole, or worth nothing. A SnapshotAccess before a client or a
+      SnapshotRoutes, SnapshotFeatures, the SnapshotClientLabels and SnapshotSessionLabels, SnapshotEnd:
+      whole, or worth nothing. A SnapshotAccess before a client or a
       watch names whose it is, where it is somebody's. Each record fits one fragment. Times are milliseconds of log time unless said otherwise.
       A new field goes to the end of its block with sinceVersion; nothing is ever reused or reordered.
     -->
@@ -148,6 +149,17 @@
 
     <sbe:message name="SnapshotFeatures" id="24" description="Left out at level 1, so that the first release reads the snapshot">
         <field name="level" id="1" type="int32" description="The cluster's feature level"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotClientLabel" id="25" description="The label of a SnapshotClient; from feature level 3">
+        <field name="clientId" id="1" type="int64" description="The client"/>
+        <data name="label" id="2" type="nameEncoding" description="Its label"/>
+    </sbe:message>
+
+    <sbe:message name="SnapshotSessionLabel" id="26" description="The last Identify of a session; from feature level 3">
+        <field name="sessionId" id="1" type="int64" description="The cluster session"/>
+        <field name="clientId" id="2" type="int64" description="The client that the label names"/>
+        <data name="label" id="3" type="nameEncoding" description="May be empty"/>
     </sbe:message>
 
     <sbe:message name="SnapshotLimits" id="23" description="The limits of the lease table, where they were changed">

@@ -10,6 +10,7 @@ import io.fencegate.codecs.snapshot.SnapshotAnswerEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
 import io.fencegate.codecs.snapshot.SnapshotCharterEncoder;
 import io.fencegate.codecs.snapshot.SnapshotClientEncoder;
+import io.fencegate.codecs.snapshot.SnapshotClientLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotClockEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
@@ -19,6 +20,7 @@ import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
+import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensEncoder;
 import io.fencegate.codecs.snapshot.SnapshotWaitEncoder;
 import io.fencegate.codecs.snapshot.SnapshotWatchEncoder;
@@ -130,6 +132,7 @@ class SnapshotGoldenTest {
                         .lastAction((short) 0x1A)
                         .encodedLength());
         encodeFeatures();
+        encodeLabels();
         put(
                 "SnapshotCharter",
                 new SnapshotCharterEncoder()
@@ -253,6 +256,24 @@ class SnapshotGoldenTest {
                 new SnapshotFeaturesEncoder()
                         .wrapAndApplyHeader(buffer, 0, header)
                         .level(2)
+                        .encodedLength());
+    }
+
+    private void encodeLabels() {
+        put(
+                "SnapshotClientLabel",
+                new SnapshotClientLabelEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .clientId(0x1102030405060708L)
+                        .label("a:1")
+                        .encodedLength());
+        put(
+                "SnapshotSessionLabel",
+                new SnapshotSessionLabelEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .sessionId(0x1102030405060708L)
+                        .clientId(0x1202030405060708L)
+                        .label("a:1")
                         .encodedLength());
     }
 }

@@ -328,7 +328,7 @@ public record ClientConfig(
     /** Where the sequencer is, and who calls. */
     LeaseCalls.Place place(final ClientThread thread, final Consumer<Grant> renewed) {
         final long chance = new SecureRandom().nextLong();
-        return new LeaseCalls.Place(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed);
+        return new LeaseCalls.Place(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed, label);
     }
 
     /** The components, while some of them are being changed. */

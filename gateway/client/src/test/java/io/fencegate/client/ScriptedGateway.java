@@ -7,6 +7,7 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.wire.HelloDecoder;
+import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
@@ -180,6 +181,11 @@ final class ScriptedGateway implements Agent, AutoCloseable {
             return;
         }
         header.wrap(buffer, offset);
+        if (header.templateId() == IdentifyDecoder.TEMPLATE_ID) {
+            // Refused as by the first release, which must not disturb any call.
+            session.requestRefused(0, IdentifyDecoder.TEMPLATE_ID, Verdict.MALFORMED);
+            return;
+        }
         final byte[] garbage = garbageBeforeNextAnswer.getAndSet(null);
         if (garbage != null) {
             session.garbage(garbage);

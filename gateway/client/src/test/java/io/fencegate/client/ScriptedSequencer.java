@@ -14,7 +14,10 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
+import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseVerdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -144,13 +147,21 @@ final class ScriptedSequencer implements ClusteredService, AutoCloseable {
         final byte[] bytes = new byte[length];
         message.getBytes(offset, bytes);
         final UnsafeBuffer command = new UnsafeBuffer(bytes);
+        if (header.templateId() == IdentifyDecoder.TEMPLATE_ID) {
+            // Refused as by the first release, which must not disturb any call.
+            send(session, command, List.of(SequencerAnswers.refused(LeaseVerdict.MALFORMED, LeaseEnd.UNKNOWN)));
+            return;
+        }
         commands.add(command);
         if (closeNextSession.getAndSet(false)) {
             session.close();
             return;
         }
         final List<Answer> scripted = script.poll();
-        final List<Answer> answers = scripted == null ? law.apply(header.templateId()) : scripted;
+        send(session, command, scripted == null ? law.apply(header.templateId()) : scripted);
+    }
+
+    private void send(final ClientSession session, final UnsafeBuffer command, final List<Answer> answers) {
         for (final Answer answer : answers) {
             final int answerLength = answer.encode(command, buffer);
             long result = session.offer(buffer, 0, answerLength);

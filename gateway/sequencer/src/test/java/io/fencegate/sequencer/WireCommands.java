@@ -9,6 +9,7 @@ import io.fencegate.codecs.wire.DescribeAccessEncoder;
 import io.fencegate.codecs.wire.DescribeEncoder;
 import io.fencegate.codecs.wire.DescribeKeysEncoder;
 import io.fencegate.codecs.wire.DescribeLimitsEncoder;
+import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.codecs.wire.ListLeasesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
@@ -215,6 +216,16 @@ public final class WireCommands {
                 .wrapAndApplyHeader(buffer, offset, header)
                 .clientId(clientId)
                 .requestId(requestId);
+        return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
+    }
+
+    /** Names a client. @return length of the command */
+    public int identify(final long clientId, final String label) {
+        final IdentifyEncoder encoder = new IdentifyEncoder()
+                .wrapAndApplyHeader(buffer, offset, header)
+                .requestId(0)
+                .clientId(clientId)
+                .label(label);
         return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
     }
 }

@@ -5,7 +5,9 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.HolderText;
 import io.fencegate.client.session.lease.HeldLease;
+import io.fencegate.core.access.HolderIdentity;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 success; 1 refused; 2 invalid usage; 3 sequencer unreachable."
         })
 public final class LeasesCommand extends CallCommand {
-    private static final String ROW = "%-32s  %-16s  %-28s  %11s  %7s";
+    private static final String ROW = "%-32s  %-16s  %-28s  %11s  %7s  %-12s  %s";
 
     @Parameters(
             paramLabel = "PREFIX",
@@ -50,21 +52,29 @@ public final class LeasesCommand extends CallCommand {
     @Override
     protected int ask(final FencegateClient client) {
         if (!json()) {
-            terminal().print(String.format(ROW, "RESOURCE", "HOLDER", "TOKEN", "REMAINING", "WAITERS"));
+            terminal()
+                    .print(String.format(
+                            ROW, "RESOURCE", "HOLDER", "TOKEN", "REMAINING", "WAITERS", "PRINCIPAL", "LABEL"));
         }
         for (final HeldLease lease : client.leases(prefix)) {
+            final HolderIdentity identity = lease.identity();
+            final JsonObject json = Shapes.putToken(new JsonObject().put("resource", lease.resource()), lease.token())
+                    .put("clientId", Shapes.clientId(lease.holder()))
+                    .put("remainingMs", lease.remainingMs())
+                    .put("waiters", lease.waiters());
             print(
-                    Shapes.putToken(new JsonObject().put("resource", lease.resource()), lease.token())
-                            .put("clientId", Shapes.clientId(lease.holder()))
-                            .put("remainingMs", lease.remainingMs())
-                            .put("waiters", lease.waiters()),
+                    Shapes.putIdentity(json, identity),
                     String.format(
                             ROW,
                             lease.resource(),
                             Shapes.clientId(lease.holder()),
                             Shapes.token(lease.token()),
                             lease.remainingMs() + " ms",
-                            lease.waiters()));
+                            lease.waiters(),
+                            identity.principal().isNamed()
+                                    ? identity.principal().name()
+                                    : "-",
+                            identity.label().isEmpty() ? "-" : HolderText.quote(identity.label())));
         }
         return ExitCode.DONE.code();
     }

@@ -16,7 +16,9 @@ import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.error.WaitTimedOutException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
@@ -167,20 +169,23 @@ final class Refusals {
         String more = "";
         if (refused instanceof LeaseLostException lost) {
             Shapes.putToken(details, lost.ourToken()).put("end", lost.end().name());
-            putHolder(details, lost.currentHolder());
+            putHolder(details, lost.currentHolder(), lost.identity());
             meaning = refused.verdict() + ": " + ended(lost.end());
             more = (lost.currentToken() == 0 ? "; nobody holds it now" : "; another client holds it now")
                     + "; acquire a new lease to continue";
         }
         if (refused instanceof DeniedException denied) {
             details.put("remainingMs", denied.remainingMs());
-            putHolder(details, denied.holder());
+            putHolder(details, denied.holder(), denied.identity());
             more = "; wait for it with --wait";
+        }
+        if (refused instanceof WaitTimedOutException timedOut) {
+            putHolder(details, timedOut.holder(), timedOut.identity());
         }
         if (refused.currentToken() != 0) {
             details.putExact("currentToken", refused.currentToken());
         }
-        return new CommandException(ExitCode.REFUSED, meaning + ": " + facts(refused) + more, details);
+        return new CommandException(ExitCode.REFUSED, meaning + ": " + refused.details() + more, details);
     }
 
     private static CommandException loginRefused(final LoginRefusedException refused) {
@@ -198,9 +203,9 @@ final class Refusals {
                 ExitCode.REFUSED, refused.refusal() + ": " + meaning + ": " + facts(refused), details);
     }
 
-    private static void putHolder(final JsonObject details, final long holder) {
+    private static void putHolder(final JsonObject details, final long holder, final HolderIdentity identity) {
         if (holder != 0) {
-            details.put("currentClientId", Shapes.clientId(holder));
+            Shapes.putIdentity(details.put("currentClientId", Shapes.clientId(holder)), identity);
         }
     }
 

@@ -7,6 +7,7 @@ import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.HolderText;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.lease.Revocation;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  $ fencegate revoke orders",
-            "  REVOKED resource=orders token=1 (0/1) clientId=60259f1227e82f3a",
+            "  REVOKED resource=orders token=1 (0/1) clientId=60259f1227e82f3a label=web1:4711",
             "  FENCED resource=orders by token=2 (0/2): older tokens are now refused",
             "",
             "Exit codes: 0 revoked, and fenced if a gateway is configured;"
@@ -61,8 +62,10 @@ public final class RevokeCommand extends CallCommand {
                 .putExact("revokedToken", revocation.revokedToken())
                 .put("revokedClientId", Shapes.clientId(revocation.revokedHolder()));
         Shapes.putToken(json, revocation.grant().token()).put("ticket", Ticket.format(revocation.grant()));
-        final String revoked = "REVOKED resource=" + name + " token=" + Shapes.token(revocation.revokedToken())
-                + " clientId=" + Shapes.clientId(revocation.revokedHolder());
+        Shapes.putIdentity(json, revocation.identity());
+        final String revoked =
+                "REVOKED resource=" + name + " token=" + Shapes.token(revocation.revokedToken()) + " clientId="
+                        + Shapes.clientId(revocation.revokedHolder()) + HolderText.pairs(revocation.identity(), " ");
         // Whether anybody reads that comes after what has to be done.
         if (hasGateway()) {
             final long fencedBy = fence(client, revocation);

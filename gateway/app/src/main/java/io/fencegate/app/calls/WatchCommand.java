@@ -9,6 +9,7 @@ import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.launch.Lifetime;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.HolderText;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.lease.LeaseWatch;
 import io.fencegate.client.lease.WatchListener;
@@ -116,13 +117,15 @@ public final class WatchCommand extends CallCommand implements WatchListener {
                 .put("time", time)
                 .put("revision", event.revision())
                 .put("resource", event.resource());
+        Shapes.putToken(json, event.token())
+                .put("clientId", Shapes.clientId(event.holder()))
+                .put("remainingMs", event.remainingMs());
         print(
-                Shapes.putToken(json, event.token())
-                        .put("clientId", Shapes.clientId(event.holder()))
-                        .put("remainingMs", event.remainingMs()),
+                Shapes.putIdentity(json, event.identity()),
                 time + "  " + kind(event.kind()) + "  " + event.resource() + "  token=" + Shapes.token(event.token())
                         + "  clientId=" + Shapes.clientId(event.holder())
-                        + (event.remainingMs() == 0 ? "" : "  remaining=" + event.remainingMs() + "ms"));
+                        + (event.remainingMs() == 0 ? "" : "  remaining=" + event.remainingMs() + "ms")
+                        + HolderText.pairs(event.identity(), "  "));
     }
 
     @Override

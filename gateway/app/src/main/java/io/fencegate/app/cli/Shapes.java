@@ -1,6 +1,7 @@
 package io.fencegate.app.cli;
 
 import io.fencegate.client.lease.Lease;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.Token;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -122,5 +123,17 @@ public final class Shapes {
                     "a fingerprint must be " + FINGERPRINT_DIGITS + " hexadecimal digits: fingerprint=" + text);
         }
         return HexFormat.fromHexDigitsToLong(text);
+    }
+
+    /**
+     * Adds a holder's {@code label} and {@code principal}, each empty if unknown.
+     *
+     * @param object to add them to
+     * @param identity of the holder
+     * @return the object
+     */
+    public static JsonObject putIdentity(final JsonObject object, final HolderIdentity identity) {
+        return object.put("label", identity.label())
+                .put("principal", identity.principal().name());
     }
 }

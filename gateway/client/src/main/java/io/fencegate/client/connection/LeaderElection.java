@@ -95,6 +95,8 @@ public final class LeaderElection {
     }
 
     private Optional<Leader> leaderOf(final LeaseState state) {
-        return state.isHeld() ? Optional.of(new Leader(state.holder(), state.token())) : Optional.empty();
+        return state.isHeld()
+                ? Optional.of(new Leader(state.holder(), state.token(), state.identity()))
+                : Optional.empty();
     }
 }

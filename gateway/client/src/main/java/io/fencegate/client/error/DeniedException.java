@@ -1,5 +1,6 @@
 package io.fencegate.client.error;
 
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.HexFormat;
 
@@ -22,11 +23,30 @@ public final class DeniedException extends LeaseRefusedException {
      * @param remainingMs the time left on the lease, in milliseconds of log time
      */
     public DeniedException(final String resource, final long holderToken, final long holder, final long remainingMs) {
+        this(resource, holderToken, holder, remainingMs, HolderIdentity.UNKNOWN);
+    }
+
+    /**
+     * Creates the exception with the current holder's identity.
+     *
+     * @param resource the resource name
+     * @param holderToken the holder's token
+     * @param holder the holder's client ID
+     * @param remainingMs the time left on the lease, in milliseconds of log time
+     * @param identity the current holder's label and principal
+     */
+    public DeniedException(
+            final String resource,
+            final long holderToken,
+            final long holder,
+            final long remainingMs,
+            final HolderIdentity identity) {
         super(
                 LeaseVerdict.DENIED,
                 resource,
                 holderToken,
-                " holder=" + HexFormat.of().toHexDigits(holder) + " remainingMs=" + remainingMs);
+                " holder=" + HexFormat.of().toHexDigits(holder) + " remainingMs=" + remainingMs,
+                identity);
         this.holder = holder;
         this.remainingMs = remainingMs;
     }

@@ -1,6 +1,7 @@
 package io.fencegate.client.error;
 
 import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
@@ -28,6 +29,16 @@ public final class LeaseLostException extends LeaseRefusedException {
      * @param loss how the lease ended
      */
     public LeaseLostException(final LeaseLoss loss) {
+        this(loss, HolderIdentity.UNKNOWN);
+    }
+
+    /**
+     * Creates the exception with the current holder's identity.
+     *
+     * @param loss how the lease ended
+     * @param identity the current holder's label and principal
+     */
+    public LeaseLostException(final LeaseLoss loss, final HolderIdentity identity) {
         super(
                 LeaseVerdict.LEASE_LOST,
                 loss.resource(),
@@ -35,7 +46,8 @@ public final class LeaseLostException extends LeaseRefusedException {
                 " ourToken=" + Token.describe(loss.token()) + " end=" + loss.end()
                         + (loss.currentToken() == 0
                                 ? ""
-                                : " currentHolder=" + HexFormat.of().toHexDigits(loss.currentHolder())));
+                                : " currentHolder=" + HexFormat.of().toHexDigits(loss.currentHolder())),
+                identity);
         this.ourToken = loss.token();
         this.end = loss.end();
         this.currentHolder = loss.currentHolder();

@@ -1,5 +1,7 @@
 package io.fencegate.client.error;
 
+import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 
@@ -16,6 +18,12 @@ public class LeaseRefusedException extends FencegateException {
     /** The current holder's token. */
     private final long currentToken;
 
+    /** The current holder's label; null if an earlier release serialized this exception. */
+    private final String label;
+
+    /** The name of the current holder's principal. */
+    private final String principal;
+
     /**
      * Creates the exception.
      *
@@ -29,14 +37,26 @@ public class LeaseRefusedException extends FencegateException {
 
     LeaseRefusedException(
             final LeaseVerdict verdict, final String resource, final long currentToken, final String facts) {
+        this(verdict, resource, currentToken, facts, HolderIdentity.UNKNOWN);
+    }
+
+    LeaseRefusedException(
+            final LeaseVerdict verdict,
+            final String resource,
+            final long currentToken,
+            final String facts,
+            final HolderIdentity identity) {
         super(
                 Explanation.of(verdict),
                 "verdict=" + verdict + " resource=" + resource
-                        + (currentToken == 0 ? "" : " currentToken=" + Token.describe(currentToken)) + facts,
+                        + (currentToken == 0 ? "" : " currentToken=" + Token.describe(currentToken)) + facts
+                        + HolderText.pairs(identity, " "),
                 null);
         this.verdict = verdict;
         this.resource = resource;
         this.currentToken = currentToken;
+        this.label = identity.label();
+        this.principal = identity.principal().name();
     }
 
     /** {@return the reason for the refusal} */
@@ -52,5 +72,10 @@ public class LeaseRefusedException extends FencegateException {
     /** {@return the current holder's token, or 0 if none or unknown} */
     public long currentToken() {
         return currentToken;
+    }
+
+    /** {@return the current holder's label and principal, or {@link HolderIdentity#UNKNOWN}} */
+    public HolderIdentity identity() {
+        return label == null ? HolderIdentity.UNKNOWN : new HolderIdentity(label, new Principal(principal));
     }
 }

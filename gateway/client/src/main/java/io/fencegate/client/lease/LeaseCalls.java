@@ -42,6 +42,7 @@ public final class LeaseCalls implements AutoCloseable {
      * @param thread detects concurrent use
      * @param chance random bits
      * @param renewed receives each renewed grant, whose seal may have changed
+     * @param label under which operators see the client; may be empty
      */
     public record Place(
             long clientId,
@@ -50,7 +51,30 @@ public final class LeaseCalls implements AutoCloseable {
             Login login,
             ClientThread thread,
             long chance,
-            Consumer<Grant> renewed) {}
+            Consumer<Grant> renewed,
+            String label) {
+        /**
+         * A place for a client without a label.
+         *
+         * @param clientId the holder's client ID
+         * @param ingressEndpoints the sequencer nodes
+         * @param egressChannel the response channel
+         * @param login the credentials
+         * @param thread detects concurrent use
+         * @param chance random bits
+         * @param renewed receives each renewed grant, whose seal may have changed
+         */
+        public Place(
+                final long clientId,
+                final String ingressEndpoints,
+                final String egressChannel,
+                final Login login,
+                final ClientThread thread,
+                final long chance,
+                final Consumer<Grant> renewed) {
+            this(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed, "");
+        }
+    }
 
     /**
      * Creates an instance that connects on first use.
@@ -264,7 +288,8 @@ public final class LeaseCalls implements AutoCloseable {
                 engine.call(LeaseCommand.revoke(clientId, engine.requestIds().next(), resource, token));
         if (answer.verdict() == LeaseVerdict.LEASE_LOST) {
             final LeaseEnd end = answer.end();
-            throw new LeaseLostException(new LeaseLoss(resource, token, end, answer.token(), answer.holder()));
+            throw new LeaseLostException(
+                    new LeaseLoss(resource, token, end, answer.token(), answer.holder()), answer.holderIdentity());
         }
         if (answer.verdict() != LeaseVerdict.REVOKED) {
             throw Outcomes.refusal(resource, token, answer);
@@ -272,7 +297,8 @@ public final class LeaseCalls implements AutoCloseable {
         return new Revocation(
                 new Grant(resource, answer.token(), clientId, held.ttlMs(), answer.seal()),
                 answer.state().token(),
-                answer.state().holder());
+                answer.state().holder(),
+                answer.state().identity());
     }
 
     /**

@@ -9,6 +9,7 @@ import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.login.LoginSupplier;
 import io.fencegate.client.sequencer.CommandPublisher;
 import io.fencegate.client.sequencer.EgressAdapter;
+import io.fencegate.client.sequencer.IdentifyPublisher;
 import io.fencegate.client.sequencer.SequencerConnection;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
@@ -61,6 +62,7 @@ final class LeaseEngine implements AutoCloseable {
     private final List<LeaseTask> tasks = new ArrayList<>();
     private final Keepers keepers = new Keepers();
     private final AbandonedAcquires abandoned;
+    private final IdentifyPublisher identify;
     private final LeaseWaits waits;
     private final LeaseSession session;
     private final SequencerConnection connection;
@@ -83,6 +85,7 @@ final class LeaseEngine implements AutoCloseable {
             final CallTimer timer,
             final boolean isSoleHolder) {
         this.abandoned = new AbandonedAcquires(this, isSoleHolder);
+        this.identify = new IdentifyPublisher(place.clientId(), place.label());
         this.waits = new LeaseWaits(this, timer);
         final SplittableRandom random = new SplittableRandom(place.chance());
         this.jitter = bound -> bound <= 0 ? 0 : random.nextLong(bound + 1);
@@ -160,7 +163,7 @@ final class LeaseEngine implements AutoCloseable {
         for (int i = 0; i < session.size(); i++) {
             final LeaseCommand command = session.command(i);
             if (session.isSendDue(command, nowNs, epoch)) {
-                final boolean isSent = publisher.send(command, connection);
+                final boolean isSent = identify.ensureSent(epoch, connection) && publisher.send(command, connection);
                 session.onTried(command, isSent, nowNs, realNs, epoch);
                 if (!isSent) {
                     // Nothing overtakes it: a sequencer that has much to remember would take it for a late repeat.

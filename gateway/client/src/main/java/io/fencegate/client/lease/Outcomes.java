@@ -22,11 +22,16 @@ final class Outcomes {
     /** What to throw for a refusal of a command about a lease. */
     static LeaseRefusedException refusal(final String resource, final long token, final LeaseAnswer answer) {
         return switch (answer.verdict()) {
-            case DENIED -> new DeniedException(resource, answer.token(), answer.holder(), answer.remainingMs());
-            case WAIT_TIMED_OUT -> new WaitTimedOutException(resource, answer.token());
+            case DENIED ->
+                new DeniedException(
+                        resource, answer.token(), answer.holder(), answer.remainingMs(), answer.holderIdentity());
+            case WAIT_TIMED_OUT ->
+                new WaitTimedOutException(resource, answer.token(), answer.holder(), answer.holderIdentity());
             case WAIT_CANCELLED -> new WaitCancelledException(resource);
             case LEASE_LOST ->
-                new LeaseLostException(new LeaseLoss(resource, token, answer.end(), answer.token(), answer.holder()));
+                new LeaseLostException(
+                        new LeaseLoss(resource, token, answer.end(), answer.token(), answer.holder()),
+                        answer.holderIdentity());
             default -> new LeaseRefusedException(answer.verdict(), resource, answer.token());
         };
     }

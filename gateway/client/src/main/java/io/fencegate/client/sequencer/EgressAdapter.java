@@ -13,6 +13,7 @@ import io.fencegate.codecs.wire.DescribedDecoder;
 import io.fencegate.codecs.wire.FloorKeptDecoder;
 import io.fencegate.codecs.wire.FloorRaisedDecoder;
 import io.fencegate.codecs.wire.GrantedDecoder;
+import io.fencegate.codecs.wire.HolderIdentityDecoder;
 import io.fencegate.codecs.wire.KeysDecoder;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.LeaseRefusedDecoder;
@@ -59,6 +60,7 @@ public final class EgressAdapter {
     private final LimitsDecoder limits = new LimitsDecoder();
     private final UnsafeBuffer body = new UnsafeBuffer();
     private final NameBounds bounds = new NameBounds();
+    private final IdentityAdapter identities = new IdentityAdapter(bounds);
     private final LeaseSession session;
     private final WatchAdapter watches;
     private final AccessAdapter access;
@@ -70,7 +72,7 @@ public final class EgressAdapter {
      */
     public EgressAdapter(final LeaseSession session) {
         this.session = session;
-        this.watches = new WatchAdapter(session, bounds);
+        this.watches = new WatchAdapter(session, bounds, identities);
         this.access = new AccessAdapter(session, bounds);
     }
 
@@ -94,7 +96,12 @@ public final class EgressAdapter {
         if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && header.blockLength() <= bodyLength) {
             body.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, bodyLength);
             session.onHeard();
-            dispatch();
+            if (header.templateId() == HolderIdentityDecoder.TEMPLATE_ID) {
+                identities.onIdentity(body, header.blockLength(), header.version());
+            } else {
+                dispatch();
+                identities.clear();
+            }
         }
     }
 
@@ -157,6 +164,7 @@ public final class EgressAdapter {
         final LeaseAnswer answer = session.due(CommandKind.ACQUIRE, denied.clientId(), denied.requestId());
         if (answer != null) {
             answer.onDenied(denied.token(), denied.holder(), denied.remainingMs());
+            answer.onHolderIdentity(identities.of(denied.holder()));
         }
     }
 
@@ -185,6 +193,7 @@ public final class EgressAdapter {
             final LeaseEnd end = LeaseEnd.ofCode(refused.reason());
             answer.onRefused(
                     verdict, refused.currentToken(), refused.currentHolder(), end == null ? LeaseEnd.UNKNOWN : end);
+            answer.onHolderIdentity(identities.of(refused.currentHolder()));
         }
     }
 
@@ -216,7 +225,7 @@ public final class EgressAdapter {
             final long token = lease.token();
             final long remainingMs = lease.remainingMs();
             final int waiters = lease.waiters();
-            page.add(new HeldLease(lease.resource(), holder, token, remainingMs, waiters));
+            page.add(new HeldLease(lease.resource(), holder, token, remainingMs, waiters, identities.of(holder)));
         }
         answer.onPage(page, hasMore ? leases.last() : null);
     }
@@ -243,7 +252,9 @@ public final class EgressAdapter {
             final long token = revoked.revokedToken();
             final long holder = revoked.revokedHolder();
             answer.onRevoked(
-                    revoked.token(), revoked.seal(), new LeaseState(revoked.resource(), holder, token, 0, 0, 0));
+                    revoked.token(),
+                    revoked.seal(),
+                    new LeaseState(revoked.resource(), holder, token, 0, 0, 0, identities.of(holder)));
         }
     }
 
@@ -283,7 +294,8 @@ public final class EgressAdapter {
                     described.token(),
                     described.ttlMs(),
                     described.remainingMs(),
-                    described.waiters()));
+                    described.waiters(),
+                    identities.of(described.holder())));
         }
     }
 

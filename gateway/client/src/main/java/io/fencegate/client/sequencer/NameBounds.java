@@ -23,6 +23,11 @@ final class NameBounds {
         return start + nameLength.length() <= body.capacity();
     }
 
+    /** Whether this many names after the block lie within the body. */
+    boolean hasWholeNames(final DirectBuffer body, final int blockLength, final int names) {
+        return behindNames(body, blockLength, names) <= body.capacity();
+    }
+
     /** Whether a page's group, every name in it, and the names behind it lie within the body. */
     boolean hasWholePage(
             final DirectBuffer body,

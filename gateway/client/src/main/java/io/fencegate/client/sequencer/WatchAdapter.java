@@ -25,10 +25,12 @@ final class WatchAdapter {
     private final UnwatchedDecoder unwatched = new UnwatchedDecoder();
     private final LeaseSession session;
     private final NameBounds bounds;
+    private final IdentityAdapter identities;
 
-    WatchAdapter(final LeaseSession session, final NameBounds bounds) {
+    WatchAdapter(final LeaseSession session, final NameBounds bounds, final IdentityAdapter identities) {
         this.session = session;
         this.bounds = bounds;
+        this.identities = identities;
     }
 
     void onWatching(final DirectBuffer body, final int blockLength, final int version) {
@@ -51,7 +53,13 @@ final class WatchAdapter {
         final LeaseEventKind kind = LeaseEventKind.ofCode(event.kind());
         if (watch != null && kind != null) {
             watch.onEvent(new LeaseEvent(
-                    event.revision(), kind, event.resource(), event.holder(), event.token(), event.remainingMs()));
+                    event.revision(),
+                    kind,
+                    event.resource(),
+                    event.holder(),
+                    event.token(),
+                    event.remainingMs(),
+                    identities.of(event.holder())));
         }
     }
 

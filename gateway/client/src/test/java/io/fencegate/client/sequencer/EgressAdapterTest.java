@@ -135,8 +135,10 @@ class EgressAdapterTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
-        "DESCRIBE, LeaseState[resource=orders; holder=1; token=2; ttlMs=3; remainingMs=4; waiters=5]",
-        "REVOKE, REVOKED 7/8 LeaseState[resource=orders; holder=2; token=1; ttlMs=0; remainingMs=0; waiters=0]",
+        "DESCRIBE, LeaseState[resource=orders; holder=0000000000000001; token=2; ttlMs=3; remainingMs=4; waiters=5"
+                + "; identity=HolderIdentity[label=; principal=Principal[name=]]]",
+        "REVOKE, REVOKED 7/8 LeaseState[resource=orders; holder=0000000000000002; token=1; ttlMs=0; remainingMs=0; waiters=0"
+                + "; identity=HolderIdentity[label=; principal=Principal[name=]]]",
         "CANCEL_WAIT, CANCELLED",
         "RAISE_FLOOR, FLOOR_RAISED 65536",
         "WATCH, revision 6",

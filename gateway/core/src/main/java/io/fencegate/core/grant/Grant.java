@@ -1,5 +1,7 @@
 package io.fencegate.core.grant;
 
+import java.util.HexFormat;
+
 /**
  * The right to write to a resource until a higher token is opened at its gateway. The sequencer issues it, and it
  * contains everything that the gateway checks. {@link Ticket} is its text form.
@@ -49,7 +51,7 @@ public record Grant(String resource, long token, long clientId, long ttlMs, long
     /** {@return a description that omits the seal and is safe to log} */
     @Override
     public String toString() {
-        return "Grant[resource=" + resource + ", token=" + Token.describe(token) + ", clientId=" + clientId + ", ttlMs="
-                + ttlMs + "]";
+        return "Grant[resource=" + resource + ", token=" + Token.describe(token) + ", clientId="
+                + HexFormat.of().toHexDigits(clientId) + ", ttlMs=" + ttlMs + "]";
     }
 }

@@ -7,6 +7,7 @@ import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.Chain;
 import io.fencegate.core.lease.order.ClientIndex;
 import io.fencegate.core.lease.order.Name;
+import java.util.function.Consumer;
 
 /**
  * Remembers who asked what and was answered what, so that a repeated command is answered and not run again.
@@ -130,6 +131,16 @@ final class AnswerCache {
 
     int size() {
         return clients.size();
+    }
+
+    /** Visits the clients in the order of a snapshot. */
+    void forEach(final Consumer<Client> visitor) {
+        for (Client client = busy.first(); client != null; client = client.next()) {
+            visitor.accept(client);
+        }
+        for (Client client = idle.first(); client != null; client = client.next()) {
+            visitor.accept(client);
+        }
     }
 
     void visit(final LeaseStateVisitor visitor) {

@@ -2,6 +2,7 @@ package io.fencegate.core.lease;
 
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.order.Chain;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -23,6 +24,7 @@ final class Client extends Chain.Link<Client> {
     private final Chain<Request> answered = new Chain<>();
     private final EndedLeases ended = new EndedLeases();
     private Principal principal;
+    private Label label;
     private long id;
     private long forgottenHighest;
     private long idleSinceMs;
@@ -34,6 +36,7 @@ final class Client extends Chain.Link<Client> {
     Client of(final long id, final Principal principal, final long forgottenHighest) {
         this.id = id;
         this.principal = principal;
+        this.label = Label.NONE;
         this.forgottenHighest = forgottenHighest;
         return this;
     }
@@ -52,6 +55,14 @@ final class Client extends Chain.Link<Client> {
 
     Principal principal() {
         return principal;
+    }
+
+    Label label() {
+        return label;
+    }
+
+    void label(final Label label) {
+        this.label = label;
     }
 
     Request find(final long requestId) {

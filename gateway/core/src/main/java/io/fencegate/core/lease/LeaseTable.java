@@ -41,6 +41,7 @@ public final class LeaseTable {
     private final LeaseAnswers answers;
     private final AccessTable access = new AccessTable();
     private final AnswerCache cache;
+    private final Holders holders;
     private final Succession leases;
     private final WatchTable watches;
     private final Cancellation cancellation;
@@ -78,6 +79,7 @@ public final class LeaseTable {
         this.limits = limits;
         this.answers = answers;
         cache = new AnswerCache(limits);
+        holders = new Holders(cache);
         watches = new WatchTable(limits, events);
         leases = new Succession(tokens, access, cache, watches, answers, isConnected);
         cancellation = new Cancellation(cache, leases);
@@ -345,6 +347,11 @@ public final class LeaseTable {
         watches.forEach(visitor);
     }
 
+    /** Who the clients are. @return their labels and principals */
+    public Holders holders() {
+        return holders;
+    }
+
     /** Who may do what. @return the rules, which may be changed through it */
     public AccessTable access() {
         return access;
@@ -386,11 +393,15 @@ public final class LeaseTable {
         final Client known = cache.find(command.clientId());
         if (known == null) {
             final Client client = cache.admit(command, logTimeMs);
-            return client == null ? refuse(command, LeaseVerdict.TOO_MANY_CLIENTS) : client;
+            return client == null
+                    ? refuse(command, LeaseVerdict.TOO_MANY_CLIENTS)
+                    : Holders.labelled(client, kind, command.label());
         }
         final Request first = known.find(command.requestId());
         if (first == null) {
-            return known.hasForgotten(command.requestId()) ? refuse(command, LeaseVerdict.REQUEST_TOO_OLD) : known;
+            return known.hasForgotten(command.requestId())
+                    ? refuse(command, LeaseVerdict.REQUEST_TOO_OLD)
+                    : Holders.labelled(known, kind, command.label());
         }
         if (!first.isSame(kind, command)) {
             return refuse(command, LeaseVerdict.REQUEST_MISMATCH);

@@ -156,7 +156,7 @@ final class TicketTest {
     @Test
     void aGrantPrintsItselfWithoutItsSeal() {
         assertEquals(
-                "Grant[resource=orders/shard-7, token=1099511627777 (1/1), clientId=255, ttlMs=30000]",
+                "Grant[resource=orders/shard-7, token=1099511627777 (1/1), clientId=00000000000000ff, ttlMs=30000]",
                 GRANT.toString());
     }
 

@@ -21,11 +21,14 @@ public final class FeatureLevel {
     /** A lease goes to the first waiter that has a session. */
     public static final int CONNECTED_WAITERS_FIRST = 2;
 
+    /** Snapshots store the holders' labels. */
+    public static final int HOLDER_LABELS = 3;
+
     /** The highest level that this release can apply. */
-    public static final int SUPPORTED = CONNECTED_WAITERS_FIRST;
+    public static final int SUPPORTED = HOLDER_LABELS;
 
     /** The newest wire version of commands at each level, from {@link #INITIAL} on. */
-    private static final int[] WIRE_VERSIONS = {1, 1};
+    private static final int[] WIRE_VERSIONS = {1, 1, 1};
 
     /** Above every id of the tick timer; those of a {@link FoundingTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;

@@ -11,6 +11,7 @@ import io.fencegate.codecs.wire.DescribeAccessDecoder;
 import io.fencegate.codecs.wire.DescribeDecoder;
 import io.fencegate.codecs.wire.DescribeKeysDecoder;
 import io.fencegate.codecs.wire.DescribeLimitsDecoder;
+import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.ListLeasesDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
@@ -22,6 +23,7 @@ import io.fencegate.codecs.wire.UnwatchDecoder;
 import io.fencegate.codecs.wire.WatchDecoder;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.SealKey.Action;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.sequencer.charter.KeyChange;
@@ -65,6 +67,7 @@ public final class IngressAdapter {
     private final DescribeKeysDecoder describeKeys = new DescribeKeysDecoder();
     private final ChangeLimitsDecoder changeLimits = new ChangeLimitsDecoder();
     private final DescribeLimitsDecoder describeLimits = new DescribeLimitsDecoder();
+    private final IdentifyDecoder identify = new IdentifyDecoder();
     private final LeaseCommand command = new LeaseCommand();
     private final AccessAdapter access = new AccessAdapter(header);
 
@@ -125,6 +128,7 @@ public final class IngressAdapter {
             case DescribeAccessDecoder.TEMPLATE_ID -> onDescribeAccess(buffer, offset, end);
             case ChangeLimitsDecoder.TEMPLATE_ID -> onChangeLimits(buffer, offset, end);
             case DescribeLimitsDecoder.TEMPLATE_ID -> onDescribeLimits(buffer, offset, end);
+            case IdentifyDecoder.TEMPLATE_ID -> onIdentify(buffer, offset, end);
             default -> refuse(buffer, offset + WireLimits.HEADER_LENGTH, end);
         }
     }
@@ -338,6 +342,21 @@ public final class IngressAdapter {
         }
         describeLimits.wrap(buffer, block, header.blockLength(), header.version());
         handler.onDescribeLimits(describeLimits.clientId(), describeLimits.requestId());
+    }
+
+    private void onIdentify(final DirectBuffer buffer, final int offset, final int end) {
+        final int block = offset + WireLimits.HEADER_LENGTH;
+        if (!takeBlock(buffer, block, IdentifyDecoder.BLOCK_LENGTH, end)) {
+            return;
+        }
+        identify.wrap(buffer, block, header.blockLength(), header.version());
+        final int length = nameLength(buffer, block + header.blockLength(), end);
+        final int label = block + header.blockLength() + NAME_LENGTH_BYTES;
+        if (length == MALFORMED || label + length != end || !Label.isValid(buffer, label, length)) {
+            handler.onMalformed(identify.clientId(), identify.requestId());
+            return;
+        }
+        handler.onIdentify(identify.clientId(), identify.requestId(), Label.copyOf(buffer, label, length));
     }
 
     /** Reads the name that ends a command; a name that is too short or too long is the law's to refuse. */

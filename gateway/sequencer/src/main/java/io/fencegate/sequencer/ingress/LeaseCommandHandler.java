@@ -1,6 +1,7 @@
 package io.fencegate.sequencer.ingress;
 
 import io.fencegate.core.access.AccessChange;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.sequencer.charter.KeyChange;
@@ -151,4 +152,15 @@ public interface LeaseCommandHandler {
      * @param requestId of the command, 0 where it could not be read
      */
     void onMalformed(long clientId, long requestId);
+
+    /**
+     * A session names its client. By default this is refused, as in the first release.
+     *
+     * @param clientId that the label names
+     * @param requestId to return in a refusal
+     * @param label may be empty
+     */
+    default void onIdentify(final long clientId, final long requestId, final Label label) {
+        onMalformed(clientId, requestId);
+    }
 }

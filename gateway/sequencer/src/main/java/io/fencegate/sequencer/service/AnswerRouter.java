@@ -25,6 +25,7 @@ final class AnswerRouter implements LeaseAnswers {
     private final EgressPublisher egress;
     private final FloorPublisher floors;
     private final KeyPublisher keys;
+    private final IdentityRouter identities;
     private final SequencerCounters counters;
     private Cluster cluster;
     private ClientSession asking;
@@ -35,11 +36,13 @@ final class AnswerRouter implements LeaseAnswers {
             final EgressPublisher egress,
             final FloorPublisher floors,
             final KeyPublisher keys,
+            final IdentityRouter identities,
             final SequencerCounters counters) {
         this.routes = routes;
         this.egress = egress;
         this.floors = floors;
         this.keys = keys;
+        this.identities = identities;
         this.counters = counters;
     }
 
@@ -101,7 +104,9 @@ final class AnswerRouter implements LeaseAnswers {
     public void onDenied(
             final long clientId, final long requestId, final long holder, final long token, final long remainingMs) {
         counters.onRefused(LeaseVerdict.DENIED);
-        counters.onSent(egress.onDenied(sessionOf(clientId), clientId, requestId, holder, token, remainingMs));
+        final ClientSession session = sessionOf(clientId);
+        counters.onSent(identities.announce(session, holder, token)
+                && egress.onDenied(session, clientId, requestId, holder, token, remainingMs));
     }
 
     @Override
@@ -141,8 +146,9 @@ final class AnswerRouter implements LeaseAnswers {
             final int offset,
             final int length) {
         final ClientSession session = sessionOf(clientId);
-        counters.onSent(egress.onRevoked(
-                session, clientId, requestId, token, revokedToken, revokedHolder, name, offset, length));
+        counters.onSent(identities.announce(session, revokedHolder, revokedToken)
+                && egress.onRevoked(
+                        session, clientId, requestId, token, revokedToken, revokedHolder, name, offset, length));
     }
 
     @Override
@@ -163,7 +169,8 @@ final class AnswerRouter implements LeaseAnswers {
             final long remainingMs,
             final int waiters) {
         final ClientSession session = sessionOf(command.clientId());
-        counters.onSent(egress.onDescribed(session, command, holder, token, ttlMs, remainingMs, waiters));
+        counters.onSent(identities.announce(session, holder, token)
+                && egress.onDescribed(session, command, holder, token, ttlMs, remainingMs, waiters));
     }
 
     @Override
@@ -181,7 +188,8 @@ final class AnswerRouter implements LeaseAnswers {
             final LeaseEnd end) {
         counters.onRefused(verdict);
         final ClientSession session = sessionOf(clientId);
-        counters.onSent(egress.onRefused(session, clientId, requestId, verdict, currentToken, currentHolder, end));
+        counters.onSent(identities.announce(session, currentHolder, currentToken)
+                && egress.onRefused(session, clientId, requestId, verdict, currentToken, currentHolder, end));
     }
 
     private ClientSession sessionOf(final long clientId) {

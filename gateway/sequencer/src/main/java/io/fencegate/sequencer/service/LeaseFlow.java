@@ -6,6 +6,7 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.LeaseTable;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
@@ -32,7 +33,8 @@ final class LeaseFlow implements LeaseCommandHandler {
     private final AccessFlow access;
     private final LimitFlow limits;
     private final AnswerRouter answers;
-    private final PagePublisher pages = new PagePublisher();
+    private final ListFlow lists;
+    private final SessionLabels labels;
     private final ProofJudge proofs;
     private final Founding founding;
     private final KeyKeeper keys;
@@ -49,14 +51,17 @@ final class LeaseFlow implements LeaseCommandHandler {
             final AnswerRouter answers,
             final Founding founding,
             final KeyKeeper keys,
-            final ProofJudge proofs) {
+            final SessionLabels labels,
+            final IdentityRouter identities) {
         this.table = table;
         this.access = access;
         limits = new LimitFlow(table, answers);
         this.answers = answers;
         this.founding = founding;
         this.keys = keys;
-        this.proofs = proofs;
+        this.labels = labels;
+        proofs = new ProofJudge(keys.sealer());
+        lists = new ListFlow(table, identities);
     }
 
     /** Says in which session, from whom, when, and at the end of what part of the log the next command came. */
@@ -162,8 +167,7 @@ final class LeaseFlow implements LeaseCommandHandler {
         page.prefix(buffer, prefixOffset, prefixLength)
                 .after(buffer, afterOffset, afterLength)
                 .atMost(PagePublisher.LEASES_MAX, LOOKS_PER_PAGE);
-        pages.begin(clientId, requestId);
-        answers.onSent(pages.end(session, table.list(page, logTimeMs, pages)));
+        answers.onSent(lists.send(session, clientId, requestId, page, logTimeMs));
     }
 
     @Override
@@ -216,6 +220,12 @@ final class LeaseFlow implements LeaseCommandHandler {
         }
     }
 
+    /** Accepted at every feature level and before bootstrap. It must change nothing that an older member also keeps. */
+    @Override
+    public void onIdentify(final long clientId, final long requestId, final Label label) {
+        labels.put(session.id(), clientId, label);
+    }
+
     @Override
     public void onMalformed(final long clientId, final long requestId) {
         answers.onRefused(session, clientId, requestId, LeaseVerdict.MALFORMED);
@@ -223,7 +233,8 @@ final class LeaseFlow implements LeaseCommandHandler {
 
     /** Lets a command have its turn, unless it was refused before it came to the table. */
     private boolean begin(final LeaseCommand command) {
-        return begin(command.by(principal).clientId(), command.requestId());
+        command.by(principal).label(labels.labelOf(session.id(), command.clientId()));
+        return begin(command.clientId(), command.requestId());
     }
 
     private boolean begin(final long clientId, final long requestId) {

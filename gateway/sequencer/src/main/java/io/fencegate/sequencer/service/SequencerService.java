@@ -8,8 +8,10 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.lease.Holders;
 import io.fencegate.core.lease.LeaseState;
 import io.fencegate.core.lease.LeaseTable;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
@@ -60,6 +62,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final LeaseTable table;
     private final LeaseFlow flow;
     private final SessionPrincipals principals = new SessionPrincipals();
+    private final SessionLabels labels = new SessionLabels();
     private final IngressAdapter ingress;
     private Cluster cluster;
     private LiveKeys restoredKeys = LiveKeys.NONE;
@@ -89,11 +92,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         final LiveLimits limits = new LiveLimits(charter.limits());
         routes = new ClientRoutes(limits);
         final EgressPublisher egress = new EgressPublisher(keys.sealer());
-        answers = new AnswerRouter(routes, egress, new FloorPublisher(), new KeyPublisher(), counters);
-        watches = new WatchRouter(new EventPublisher(), counters);
+        final IdentityRouter identities = new IdentityRouter(labels, this::holders);
+        answers = new AnswerRouter(routes, egress, new FloorPublisher(), new KeyPublisher(), identities, counters);
+        watches = new WatchRouter(new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, answers, watches, this::isConnected);
         final AccessFlow access = new AccessFlow(table.access(), answers, watches);
-        flow = new LeaseFlow(table, access, answers, founding, keys, new ProofJudge(keys.sealer()));
+        flow = new LeaseFlow(table, access, answers, founding, keys, labels, identities);
         ingress = new IngressAdapter(flow, features::wireVersion);
     }
 
@@ -183,13 +187,14 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         advance(timestamp);
         routes.onSessionClosed(session.id());
         principals.onClose(session);
+        labels.remove(session.id());
         table.endSession(session.id());
         counters.onSessionClosed();
     }
 
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
-        tell(SnapshotChannel.into(snapshotPublication, cluster.idleStrategy()));
+        takeSnapshot(SnapshotChannel.into(snapshotPublication, cluster.idleStrategy()));
     }
 
     @Override
@@ -231,6 +236,16 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     @Override
+    public void onClientLabel(final long clientId, final Label label) {
+        holders().restore(clientId, label);
+    }
+
+    @Override
+    public void onSessionLabel(final long sessionId, final long clientId, final Label label) {
+        labels.put(sessionId, clientId, label);
+    }
+
+    @Override
     public void onRoleChange(final Cluster.Role newRole) {
         // Who leads decides nothing here.
     }
@@ -248,6 +263,20 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     /**
+     * Applies the log's request for a snapshot. Below {@link FeatureLevel#HOLDER_LABELS} a snapshot cannot store labels,
+     * so every node drops them here, and stays equal to one that restarts from this snapshot.
+     *
+     * @param sink takes the records of the snapshot
+     */
+    public void takeSnapshot(final RecordSink sink) {
+        if (features.level() < FeatureLevel.HOLDER_LABELS) {
+            holders().clearLabels();
+            labels.clear();
+        }
+        tell(sink);
+    }
+
+    /**
      * Tells the whole state, as a snapshot has it.
      *
      * @param sink takes the records of the snapshot
@@ -261,6 +290,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         routes.forEach(snapshot::onRoute);
         if (features.level() > FeatureLevel.INITIAL) {
             snapshot.featureLevel(features.level());
+        }
+        if (features.level() >= FeatureLevel.HOLDER_LABELS) {
+            holders().forEachLabel((label, clientId) -> snapshot.onClientLabel(clientId, label));
+            labels.writeTo(snapshot);
         }
         snapshot.end();
     }
@@ -290,6 +323,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         if (table.leases() > 0 || table.waiters() > 0 || table.watches() > 0) {
             timer.start(cluster, timestamp);
         }
+    }
+
+    private Holders holders() {
+        return table.holders();
     }
 
     private LeaseState state() {

@@ -31,13 +31,15 @@ final class WatchRouter implements LeaseEvents {
     }
 
     private final EventPublisher egress;
+    private final IdentityRouter identities;
     private final SequencerCounters counters;
     private final Long2ObjectHashMap<Feed> feeds = new Long2ObjectHashMap<>();
     private final Consumer<Watch> ifGappedTell = this::tellIfGapped;
     private Cluster cluster;
 
-    WatchRouter(final EventPublisher egress, final SequencerCounters counters) {
+    WatchRouter(final EventPublisher egress, final IdentityRouter identities, final SequencerCounters counters) {
         this.egress = egress;
+        this.identities = identities;
         this.counters = counters;
     }
 
@@ -75,7 +77,7 @@ final class WatchRouter implements LeaseEvents {
         final Feed feed = feedOf(watch);
         if (feed.state != State.LIVE) {
             tellIfGapped(watch, feed);
-        } else if (egress.onEvent(sessionOf(watch), watch, event)) {
+        } else if (send(sessionOf(watch), watch, event)) {
             feed.revision = event.revision();
         } else {
             feed.state = State.GAPPED;
@@ -86,6 +88,10 @@ final class WatchRouter implements LeaseEvents {
     @Override
     public void onWatchEnded(final Watch watch) {
         feeds.remove(watch.number());
+    }
+
+    private boolean send(final ClientSession session, final Watch watch, final LeaseEvent event) {
+        return identities.announce(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
     }
 
     private void tellIfGapped(final Watch watch) {

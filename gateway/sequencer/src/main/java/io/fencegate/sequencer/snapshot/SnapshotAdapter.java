@@ -9,6 +9,7 @@ import io.fencegate.codecs.snapshot.SnapshotAnswerDecoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginDecoder;
 import io.fencegate.codecs.snapshot.SnapshotCharterDecoder;
 import io.fencegate.codecs.snapshot.SnapshotClientDecoder;
+import io.fencegate.codecs.snapshot.SnapshotClientLabelDecoder;
 import io.fencegate.codecs.snapshot.SnapshotClockDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndDecoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedDecoder;
@@ -18,6 +19,7 @@ import io.fencegate.codecs.snapshot.SnapshotKeysDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseDecoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsDecoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteDecoder;
+import io.fencegate.codecs.snapshot.SnapshotSessionLabelDecoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensDecoder;
 import io.fencegate.codecs.snapshot.SnapshotWaitDecoder;
 import io.fencegate.codecs.snapshot.SnapshotWatchDecoder;
@@ -26,6 +28,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.lease.LeaseStateVisitor;
 import io.fencegate.core.lease.command.CommandKind;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.KeyChange;
@@ -65,6 +68,8 @@ public final class SnapshotAdapter {
     private final SnapshotEndedDecoder ended = new SnapshotEndedDecoder();
     private final SnapshotWatchDecoder watch = new SnapshotWatchDecoder();
     private final SnapshotRouteDecoder route = new SnapshotRouteDecoder();
+    private final SnapshotClientLabelDecoder clientLabel = new SnapshotClientLabelDecoder();
+    private final SnapshotSessionLabelDecoder sessionLabel = new SnapshotSessionLabelDecoder();
     private final AccessRecords access = new AccessRecords();
     private final LeaseCommand command = new LeaseCommand();
     private long clientIdLast;
@@ -137,6 +142,8 @@ public final class SnapshotAdapter {
             case SnapshotWatchDecoder.TEMPLATE_ID -> onWatch(buffer, block, end);
             case SnapshotRouteDecoder.TEMPLATE_ID -> onRoute(buffer, block, end);
             case SnapshotFeaturesDecoder.TEMPLATE_ID -> onFeatures(buffer, block, end);
+            case SnapshotClientLabelDecoder.TEMPLATE_ID -> onClientLabel(buffer, block, end);
+            case SnapshotSessionLabelDecoder.TEMPLATE_ID -> onSessionLabel(buffer, block, end);
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, block, end);
             default -> throw new SnapshotException("unknown record in a snapshot: template=" + templateId);
         }
@@ -299,6 +306,19 @@ public final class SnapshotAdapter {
         checkBlock(SnapshotRouteDecoder.BLOCK_LENGTH, block, end);
         route.wrap(buffer, block, header.blockLength(), header.version());
         handler.onRoute(route.clientId(), route.sessionId());
+    }
+
+    private void onClientLabel(final DirectBuffer buffer, final int block, final int end) {
+        final int label = nameOffset(SnapshotClientLabelDecoder.BLOCK_LENGTH, buffer, block, end);
+        clientLabel.wrap(buffer, block, header.blockLength(), header.version());
+        handler.onClientLabel(clientLabel.clientId(), Label.copyOf(buffer, label, end - label));
+    }
+
+    private void onSessionLabel(final DirectBuffer buffer, final int block, final int end) {
+        final int label = nameOffset(SnapshotSessionLabelDecoder.BLOCK_LENGTH, buffer, block, end);
+        sessionLabel.wrap(buffer, block, header.blockLength(), header.version());
+        handler.onSessionLabel(
+                sessionLabel.sessionId(), sessionLabel.clientId(), Label.copyOf(buffer, label, end - label));
     }
 
     private void onEnd(final DirectBuffer buffer, final int block, final int end) {

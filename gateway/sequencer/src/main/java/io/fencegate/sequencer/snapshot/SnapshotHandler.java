@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.snapshot;
 
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.sequencer.charter.LiveKeys;
 
 /**
@@ -45,4 +46,10 @@ public interface SnapshotHandler {
 
     /** The cluster's feature level; not called for level 1. @param level from 2 */
     default void onFeatureLevel(final int level) {}
+
+    /** The label of a client; only from feature level 3. */
+    default void onClientLabel(final long clientId, final Label label) {}
+
+    /** The last {@code Identify} of a session; only from feature level 3. */
+    default void onSessionLabel(final long sessionId, final long clientId, final Label label) {}
 }

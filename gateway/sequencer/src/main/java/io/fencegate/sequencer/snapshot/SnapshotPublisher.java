@@ -8,6 +8,7 @@ import io.fencegate.codecs.snapshot.SnapshotAnswerEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
 import io.fencegate.codecs.snapshot.SnapshotCharterEncoder;
 import io.fencegate.codecs.snapshot.SnapshotClientEncoder;
+import io.fencegate.codecs.snapshot.SnapshotClientLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotClockEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndEncoder;
 import io.fencegate.codecs.snapshot.SnapshotEndedEncoder;
@@ -17,6 +18,7 @@ import io.fencegate.codecs.snapshot.SnapshotKeysEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLeaseEncoder;
 import io.fencegate.codecs.snapshot.SnapshotLimitsEncoder;
 import io.fencegate.codecs.snapshot.SnapshotRouteEncoder;
+import io.fencegate.codecs.snapshot.SnapshotSessionLabelEncoder;
 import io.fencegate.codecs.snapshot.SnapshotTokensEncoder;
 import io.fencegate.codecs.snapshot.SnapshotWaitEncoder;
 import io.fencegate.codecs.snapshot.SnapshotWatchEncoder;
@@ -28,6 +30,7 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.LeaseStateVisitor;
 import io.fencegate.core.lease.command.CommandKind;
+import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.KeyChange;
@@ -54,6 +57,8 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     private final SnapshotWatchEncoder watch = new SnapshotWatchEncoder();
     private final AccessRecords access = new AccessRecords();
     private final SnapshotRouteEncoder route = new SnapshotRouteEncoder();
+    private final SnapshotClientLabelEncoder clientLabel = new SnapshotClientLabelEncoder();
+    private final SnapshotSessionLabelEncoder sessionLabel = new SnapshotSessionLabelEncoder();
 
     /**
      * Builds a publisher of one snapshot.
@@ -281,6 +286,22 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     public void onRoute(final long clientId, final long sessionId) {
         route.wrapAndApplyHeader(buffer, 0, header).clientId(clientId).sessionId(sessionId);
         put(SnapshotRouteEncoder.TEMPLATE_ID, route.encodedLength());
+    }
+
+    /** Writes the label of a client that was written before. */
+    public void onClientLabel(final long clientId, final Label label) {
+        clientLabel.wrapAndApplyHeader(buffer, 0, header).clientId(clientId).putLabel(label.bytes(), 0, label.length());
+        put(SnapshotClientLabelEncoder.TEMPLATE_ID, clientLabel.encodedLength());
+    }
+
+    /** Writes the last {@code Identify} of a session. */
+    public void onSessionLabel(final long sessionId, final long clientId, final Label label) {
+        sessionLabel
+                .wrapAndApplyHeader(buffer, 0, header)
+                .sessionId(sessionId)
+                .clientId(clientId)
+                .putLabel(label.bytes(), 0, label.length());
+        put(SnapshotSessionLabelEncoder.TEMPLATE_ID, sessionLabel.encodedLength());
     }
 
     /** Writes the last record. */

@@ -10,6 +10,7 @@ import io.fencegate.codecs.wire.DescribedDecoder;
 import io.fencegate.codecs.wire.FloorKeptDecoder;
 import io.fencegate.codecs.wire.FloorRaisedDecoder;
 import io.fencegate.codecs.wire.GrantedDecoder;
+import io.fencegate.codecs.wire.HolderIdentityDecoder;
 import io.fencegate.codecs.wire.KeysDecoder;
 import io.fencegate.codecs.wire.LeaseEventDecoder;
 import io.fencegate.codecs.wire.LeaseRefusedDecoder;
@@ -405,6 +406,10 @@ final class ServiceRig {
                         + LeaseLimit.all(limit -> d.values(limit.code() - 1));
             }
             case AccessDecoder.TEMPLATE_ID -> access(new AccessDecoder().wrapAndApplyHeader(in, offset, h));
+            case HolderIdentityDecoder.TEMPLATE_ID -> {
+                final HolderIdentityDecoder d = new HolderIdentityDecoder().wrapAndApplyHeader(in, offset, h);
+                yield "Identity holder=" + d.clientId() + " label=" + d.label() + " principal=" + d.principal();
+            }
             default -> "template " + h.templateId();
         };
     }

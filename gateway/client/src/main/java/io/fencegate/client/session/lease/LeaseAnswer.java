@@ -2,6 +2,7 @@ package io.fencegate.client.session.lease;
 
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.core.access.AccessRule;
+import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class LeaseAnswer {
     private long ttlMs;
     private long remainingMs;
     private long holder;
+    private HolderIdentity holderIdentity = HolderIdentity.UNKNOWN;
     private LeaseEnd end = LeaseEnd.UNKNOWN;
     private long revision;
     private long termOffset;
@@ -83,6 +85,16 @@ public final class LeaseAnswer {
         token = holderToken;
         holder = holderId;
         remainingMs = leftMs;
+    }
+
+    /** The sequencer named the holder in a refusal. @param identity its label and principal */
+    public void onHolderIdentity(final HolderIdentity identity) {
+        holderIdentity = identity;
+    }
+
+    /** The label and principal of {@link #holder}. @return UNKNOWN if the sequencer sent none */
+    public HolderIdentity holderIdentity() {
+        return holderIdentity;
     }
 
     /** It was done, and that is all to say. @param answer RELEASED or CANCELLED */

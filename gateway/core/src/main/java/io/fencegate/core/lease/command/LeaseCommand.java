@@ -11,6 +11,7 @@ import org.agrona.DirectBuffer;
  */
 public final class LeaseCommand {
     private Principal principal = Principal.ANONYMOUS;
+    private Label label = Label.NONE;
     private long clientId;
     private long requestId;
     private long token;
@@ -34,6 +35,7 @@ public final class LeaseCommand {
         this.clientId = clientId;
         this.requestId = requestId;
         principal = Principal.ANONYMOUS;
+        label = Label.NONE;
         waitRequestId = 0;
         provenClientId = 0;
         proof = 0;
@@ -49,6 +51,17 @@ public final class LeaseCommand {
     public LeaseCommand by(final Principal asking) {
         principal = asking;
         return this;
+    }
+
+    /** Sets the label that the session gave for this client. @param given may be empty @return this */
+    public LeaseCommand label(final Label given) {
+        label = given;
+        return this;
+    }
+
+    /** The label that the session gave for this client. @return may be empty */
+    public Label label() {
+        return label;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.aeron.Publication;
 import io.fencegate.client.sequencer.CommandOutlet;
 import io.fencegate.client.sequencer.CommandPublisher;
 import io.fencegate.client.sequencer.EgressAdapter;
+import io.fencegate.client.sequencer.IdentifyPublisher;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
@@ -40,6 +41,7 @@ public final class SequencerPort implements CommandOutlet {
     private final RetryTimer connectTimer;
     private final Backoff backoff;
     private List<Stream> streams = List.of();
+    private IdentifyPublisher identify;
     private Route route;
     private int target;
     private long connections;
@@ -72,6 +74,11 @@ public final class SequencerPort implements CommandOutlet {
         this.adapter = new EgressAdapter(session);
         this.connectTimer = times.newRetryTimer();
         this.backoff = times.newBackoff(jitter);
+    }
+
+    /** Makes this client send a label. Without one it behaves like the first release. */
+    void identifyAs(final long clientId, final String label) {
+        identify = new IdentifyPublisher(clientId, label);
     }
 
     /** Whether there is a session with the leader. @return true if so */
@@ -180,7 +187,8 @@ public final class SequencerPort implements CommandOutlet {
         for (int i = 0; i < session.size(); i++) {
             final LeaseCommand command = session.command(i);
             if (session.isSendDue(command, nowNs, epoch)) {
-                final boolean isSent = publisher.send(command, this);
+                final boolean isSent =
+                        (identify == null || identify.ensureSent(epoch, this)) && publisher.send(command, this);
                 session.onTried(command, isSent, nowNs, realNs, epoch);
             }
         }

@@ -78,6 +78,9 @@ public final class SimulatedClient extends Actor {
         this.requestIds = new RequestIds(chance.bits());
         this.session = new LeaseSession(times);
         this.sequencer = new SequencerPort(this, world.nodes(), world.network(), session, times, jitter);
+        if ((clientId & 2) != 0) {
+            sequencer.identifyAs(clientId, name);
+        }
         this.gateway = new GatewayPort(this, world.gateway(), world.network(), clientId, times, jitter, calls);
         this.operator = new Operator(clientId, calls, requestIds, world.tally(), this::beginIfUp);
         this.desk = new WriterDesk(gateway, calls, chance, clientId);

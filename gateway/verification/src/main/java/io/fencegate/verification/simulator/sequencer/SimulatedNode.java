@@ -8,6 +8,7 @@ import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
+import io.fencegate.sequencer.snapshot.RecordSink;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Agenda;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -206,7 +208,7 @@ final class SimulatedNode extends Actor {
                 context.timers().remove(entry.number());
                 service.onTimerEvent(entry.number(), timestamp);
             }
-            case SNAPSHOT -> snapshot = takeSnapshot();
+            case SNAPSHOT -> snapshot = capture(service::takeSnapshot);
             default -> throw new IllegalStateException("kind=" + entry.kind());
         }
     }
@@ -222,8 +224,12 @@ final class SimulatedNode extends Actor {
 
     /** The whole state, as the service tells it. */
     NodeSnapshot takeSnapshot() {
+        return capture(service::tell);
+    }
+
+    private NodeSnapshot capture(final Consumer<RecordSink> writer) {
         final List<byte[]> records = new ArrayList<>();
-        service.tell((buffer, offset, length) -> {
+        writer.accept((buffer, offset, length) -> {
             final byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
             records.add(bytes);

@@ -1,0 +1,83 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How the commands show a holder's label, from the first command after {@code up}. */
+@Timeout(120)
+class HolderLabelTest {
+    private static final String LABEL = "%s \"x\" principal=root.";
+    private static final String QUOTED = "\"%s \\\"x\\\" principal=root.\"";
+    private static final String JSON = "\"label\":" + QUOTED + ",\"principal\":\"\"";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void listingsDenialsEventsAndRevocationsNameTheHolder() throws IOException {
+        try (Spawned up = spawn("up", "--nodes", "1")) {
+            assertTrue(up.line().startsWith("READY"), up.err());
+            final String ticket = call("acquire", "orders", "--ttl", "2m", "--set", "client.label=" + LABEL)
+                    .out()
+                    .strip();
+            assertEquals(0, call("renew", ticket).exitCode());
+
+            assertContains("WAITERS  PRINCIPAL     LABEL", call("leases").out());
+            assertContains("0  -             " + QUOTED, call("leases").out());
+            assertContains(JSON, call("leases", "--json").out());
+            assertContains(
+                    " label=" + QUOTED + "; wait",
+                    call("acquire", "orders", "--wait", "0s").err());
+            assertContains(
+                    " label=" + QUOTED,
+                    call("lock", "orders", "--wait", "50ms", "--", "/bin/sh").err());
+            assertContains(
+                    JSON, call("acquire", "orders", "--wait", "0s", "--json").out());
+            assertContains(
+                    JSON, call("acquire", "orders", "--wait", "50ms", "--json").out());
+            assertEquals(
+                    2,
+                    call("leases", "--set", "client.label=" + "a".repeat(129)).exitCode());
+
+            try (Spawned text = spawn("watch");
+                    Spawned json = spawn("watch", "--json")) {
+                assertContains("WATCHING", text.line());
+                assertContains("WATCHING", json.line());
+                assertContains(" label=" + QUOTED, call("revoke", "orders").out());
+                assertContains("  label=" + QUOTED, text.line());
+                assertContains(JSON, json.line());
+            }
+
+            assertEquals(0, call("acquire", "orders").exitCode());
+            assertContains(
+                    ":" + ProcessHandle.current().pid() + "\",\"principal\":\"\"",
+                    call("revoke", "orders", "--json").out());
+        }
+    }
+
+    private static void assertContains(final String expected, final String actual) {
+        assertTrue(actual.contains(expected), () -> expected + " is not in " + actual);
+    }
+
+    private InProcess call(final String... args) {
+        return InProcess.run(withDirectory(args));
+    }
+
+    private Spawned spawn(final String... args) throws IOException {
+        return Spawned.start(directory, withDirectory(args));
+    }
+
+    private String[] withDirectory(final String... args) {
+        final List<String> all = new ArrayList<>(List.of(args));
+        all.add(1, "--dir=" + directory.resolve("system"));
+        return all.toArray(new String[0]);
+    }
+}

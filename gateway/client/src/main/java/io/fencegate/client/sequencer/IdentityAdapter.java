@@ -1,0 +1,43 @@
+package io.fencegate.client.sequencer;
+
+import io.fencegate.codecs.wire.HolderIdentityDecoder;
+import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.access.Principal;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/** Keeps the {@code HolderIdentity} messages that precede a response. It ignores invalid ones. The client's thread. */
+final class IdentityAdapter {
+    /** More than a page has leases. Only identities whose responses were dropped can add up to this. */
+    private static final int IDENTITIES_MAX = 256;
+
+    private final HolderIdentityDecoder decoder = new HolderIdentityDecoder();
+    private final Long2ObjectHashMap<HolderIdentity> byHolder = new Long2ObjectHashMap<>();
+    private final NameBounds bounds;
+
+    IdentityAdapter(final NameBounds bounds) {
+        this.bounds = bounds;
+    }
+
+    void onIdentity(final DirectBuffer body, final int blockLength, final int version) {
+        if (blockLength < HolderIdentityDecoder.BLOCK_LENGTH || !bounds.hasWholeNames(body, blockLength, 2)) {
+            return;
+        }
+        decoder.wrap(body, 0, blockLength, version);
+        final String label = decoder.label();
+        final String principal = decoder.principal();
+        final boolean isValid = HolderIdentity.isLabel(label) && (principal.isEmpty() || Principal.isName(principal));
+        if (isValid && byHolder.size() < IDENTITIES_MAX) {
+            byHolder.put(decoder.clientId(), new HolderIdentity(label, new Principal(principal)));
+        }
+    }
+
+    HolderIdentity of(final long holder) {
+        return byHolder.getOrDefault(holder, HolderIdentity.UNKNOWN);
+    }
+
+    /** The response has been handled. */
+    void clear() {
+        byHolder.clear();
+    }
+}

@@ -1,0 +1,59 @@
+package io.fencegate.sequencer.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.fencegate.core.lease.LeaseTable;
+import io.fencegate.core.lease.command.LeasePage;
+import io.fencegate.core.lease.command.LeaseVisitor;
+import io.fencegate.sequencer.egress.PagePublisher;
+import org.agrona.DirectBuffer;
+
+/** Sends a page of leases after the identities of its holders. Called by the service container's thread. */
+final class ListFlow implements LeaseVisitor {
+    private final PagePublisher pages = new PagePublisher();
+    private final LeaseTable table;
+    private final IdentityRouter identities;
+    private ClientSession session;
+    private boolean isFirst;
+    private long previousHolder;
+    private boolean areAnnounced;
+
+    ListFlow(final LeaseTable table, final IdentityRouter identities) {
+        this.table = table;
+        this.identities = identities;
+    }
+
+    /** Returns false if the session did not take the page or one of its identities. */
+    boolean send(
+            final ClientSession to,
+            final long clientId,
+            final long requestId,
+            final LeasePage page,
+            final long logTimeMs) {
+        session = to;
+        isFirst = true;
+        areAnnounced = true;
+        pages.begin(clientId, requestId);
+        final DirectBuffer last = table.list(page, logTimeMs, this);
+        return areAnnounced && pages.end(to, last);
+    }
+
+    @Override
+    public boolean onLease(
+            final long holder,
+            final long token,
+            final long remainingMs,
+            final int waiters,
+            final DirectBuffer name,
+            final int offset,
+            final int length) {
+        if (!pages.onLease(holder, token, remainingMs, waiters, name, offset, length)) {
+            return false;
+        }
+        if (areAnnounced && (isFirst || holder != previousHolder)) {
+            areAnnounced = identities.announce(session, holder, token);
+        }
+        isFirst = false;
+        previousHolder = holder;
+        return true;
+    }
+}

@@ -1,0 +1,179 @@
+package io.fencegate.sequencer.service;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.core.grant.Token;
+import io.fencegate.sequencer.charter.FeatureLevel;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Labels and principals in the replicated state machine. Each client starts in the session of its own number. */
+class HolderIdentityServiceTest {
+    private static final long LEVEL_3_TIMER = (1L << 62) + FeatureLevel.HOLDER_LABELS;
+    private static final long NOW = 1000;
+    private static final long HOLDER = 1;
+    private static final long READER = 2;
+    private static final long OTHER = 3;
+    private static final long TOKEN = Token.of(0, 1);
+    private static final String IDENTITY = "2: Identity holder=1 label=wéb:1 principal=alice";
+    private static final byte[] ALICE = "alice".getBytes(StandardCharsets.US_ASCII);
+
+    private final ServiceRig rig = held("wéb:1");
+
+    @Test
+    void theIdentityPrecedesEveryResponseThatNamesTheHolder() {
+        rig.acquire(READER, NOW, READER, 1, 0);
+        assertAnnounced();
+        rig.describe(READER, NOW, READER, 2);
+        assertAnnounced();
+        rig.acquire(HOLDER, NOW, HOLDER, 2, 0, "prices");
+        rig.takeSaid();
+        rig.list(READER, NOW, READER, 3, "");
+        assertEquals(List.of(IDENTITY, "2: Leases [orders, prices] more=0 last="), rig.takeSaid());
+        rig.renew(READER, NOW, READER, 4, TOKEN);
+        assertAnnounced();
+        rig.revoke(READER, NOW, READER, 5, TOKEN);
+        assertAnnounced();
+    }
+
+    @Test
+    void aWatcherGetsTheLabelWithTheFirstGrant() {
+        rig.watch(READER, NOW, READER, 1, "new");
+        rig.open(OTHER, NOW);
+        identify(rig, OTHER, OTHER, "job");
+        rig.takeSaid();
+        rig.acquire(OTHER, NOW, OTHER, 1, 0, "new");
+        assertEquals(
+                List.of(
+                        "2: Identity holder=3 label=job principal=",
+                        "2: Event watch=1 revision=2 GRANTED holder=3 token=2 remaining=1000 name=new"),
+                rig.takeSaid().stream().filter(line -> line.startsWith("2:")).toList());
+    }
+
+    @Test
+    void aSessionWithoutIdentifyGetsOnlyTheResponse() {
+        rig.open(OTHER, NOW);
+        rig.list(OTHER, NOW, OTHER, 1, "");
+        assertEquals(List.of("3: Leases [orders] more=0 last="), rig.takeSaid());
+    }
+
+    @Test
+    void onlyAnAcquireWithALabelReplacesIt() {
+        rig.close(HOLDER, NOW);
+        rig.open(OTHER, NOW, ALICE);
+        identify(rig, OTHER, HOLDER, "cron:2");
+        rig.renew(OTHER, NOW, HOLDER, 2, TOKEN);
+        assertEquals(IDENTITY, described(rig));
+
+        identify(rig, OTHER, HOLDER, "");
+        rig.acquire(OTHER, NOW, HOLDER, 3, 0);
+        assertEquals(IDENTITY, described(rig));
+
+        identify(rig, OTHER, HOLDER, "cron:2");
+        rig.acquire(OTHER, NOW, HOLDER, 4, 0);
+        assertEquals("2: Identity holder=1 label=cron:2 principal=alice", described(rig));
+    }
+
+    @Test
+    void anotherPrincipalCannotRelabelAClient() {
+        rig.open(OTHER, NOW, "bob".getBytes(StandardCharsets.US_ASCII));
+        identify(rig, OTHER, HOLDER, "not mine");
+        rig.acquire(OTHER, NOW, HOLDER, 2, 0);
+        assertEquals(List.of("3: NOT_ALLOWED client=1 token=0 holder=0 end=UNKNOWN"), rig.takeSaid());
+        assertEquals(IDENTITY, described(rig));
+    }
+
+    @Test
+    void anInvalidLabelIsRefused() {
+        identify(rig, HOLDER, HOLDER, "a\nb");
+        assertEquals(List.of("1: MALFORMED client=1 token=0 holder=0 end=UNKNOWN"), rig.takeSaid());
+        rig.acquire(HOLDER, NOW, HOLDER, 2, 0);
+        assertEquals(IDENTITY, described(rig));
+    }
+
+    @Test
+    void labelsSentBeforeLevel3AreInItsSnapshots() {
+        rig.fire(LEVEL_3_TIMER, NOW);
+        rig.service.takeSnapshot((buffer, offset, length) -> {});
+        final ServiceRig restored = restored();
+        assertArrayEquals(rig.snapshot().toArray(), restored.snapshot().toArray());
+
+        restored.term(1, NOW);
+        assertEquals(IDENTITY, described(restored));
+    }
+
+    @Test
+    void belowLevel3SnapshotsDoNotDependOnLabels() {
+        assertArrayEquals(held("").snapshot().toArray(), rig.snapshot().toArray());
+    }
+
+    @Test
+    void aNodeRestoredBelowLevel3AgreesWithOneThatKeptRunning() {
+        rig.service.takeSnapshot((buffer, offset, length) -> {});
+        final ServiceRig restored = restored();
+        for (final ServiceRig node : List.of(rig, restored)) {
+            node.fire(LEVEL_3_TIMER, NOW);
+            identify(node, READER, READER, "");
+            assertEquals("2: Identity holder=1 label= principal=alice", described(node));
+            identify(node, HOLDER, HOLDER, "wéb:1");
+            node.renew(HOLDER, NOW, HOLDER, 2, TOKEN);
+            assertEquals(IDENTITY, described(node));
+        }
+        assertArrayEquals(rig.snapshot().toArray(), restored.snapshot().toArray());
+    }
+
+    @Test
+    void aLabelIsForgottenWithItsClient() {
+        rig.release(HOLDER, NOW, HOLDER, 2, TOKEN);
+        rig.close(HOLDER, NOW);
+        long now = NOW;
+        while (now < NOW + 2 * ServiceRig.LIMITS.answersKeptMs()) {
+            now += ServiceRig.TICK_MS;
+            rig.describe(READER, now, READER, 1);
+        }
+        rig.open(OTHER, now);
+        rig.acquire(OTHER, now, OTHER, 1, 0);
+        rig.takeSaid();
+        rig.list(READER, now, READER, 2, "");
+        assertEquals(List.of("2: Leases [orders] more=0 last="), rig.takeSaid());
+    }
+
+    /** The holder identifies itself before the cluster has finished its bootstrap. */
+    private static ServiceRig held(final String label) {
+        final ServiceRig node = new ServiceRig().start();
+        node.termOnly(0, NOW);
+        node.open(HOLDER, NOW, ALICE);
+        identify(node, HOLDER, HOLDER, label);
+        List.copyOf(node.timers.keySet()).forEach(timer -> node.fire(timer, NOW));
+        node.open(READER, NOW);
+        identify(node, READER, READER, "");
+        node.acquire(HOLDER, NOW, HOLDER, 1, 0);
+        assertEquals(List.of("1: Granted client=1 request=1 token=1 remaining=1000"), node.takeSaid());
+        return node;
+    }
+
+    private ServiceRig restored() {
+        final ServiceRig restored = new ServiceRig().startFrom(rig.snapshot(), rig.logPosition());
+        restored.knows(HOLDER, ALICE);
+        restored.knows(READER);
+        return restored;
+    }
+
+    private void assertAnnounced() {
+        final List<String> said = rig.takeSaid();
+        assertEquals(2, said.size(), said::toString);
+        assertEquals(IDENTITY, said.get(0));
+    }
+
+    private static void identify(final ServiceRig node, final long session, final long client, final String label) {
+        node.message(session, NOW, node.commands().identify(client, label));
+    }
+
+    private static String described(final ServiceRig node) {
+        node.takeSaid();
+        node.describe(READER, NOW, READER, 9);
+        return node.takeSaid().get(0);
+    }
+}
