@@ -3,10 +3,12 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.connection.address.LocalEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,32 @@ class HolderLabelTest {
             assertContains(
                     ":" + ProcessHandle.current().pid() + "\",\"principal\":\"\"",
                     call("revoke", "orders", "--json").out());
+        }
+    }
+
+    @Test
+    void theLoginAndLabelOfAConnectionStringNameTheHolder() throws IOException {
+        final String file = directory.resolve("nodes.credentials").toString();
+        assertEquals(
+                0,
+                InProcess.run(Map.of(), "secret-of-root\n", "credentials", file, "add", "root", "--stdin")
+                        .exitCode());
+        try (Spawned up =
+                spawn("up", "--nodes=1", "--set=sequencer.credentials.file=" + file, "--set=sequencer.operator=root")) {
+            assertTrue(up.line().startsWith("READY"), up.err());
+            final String node =
+                    LocalEndpoints.read(directory.resolve("system")).sequencer().substring("0=".length());
+            final String url = "--url=fencegate://root:secret-of-root@" + node;
+            final InProcess acquired = call("acquire", "orders", "--ttl=2m", url + "?label=nightly");
+            assertEquals(0, acquired.exitCode(), acquired.err());
+
+            assertContains("0  root          nightly", call("leases", url).out());
+            assertContains(
+                    "\"label\":\"nightly\",\"principal\":\"root\"",
+                    call("leases", "--json", url).out());
+            assertContains(
+                    " principal=root label=nightly;",
+                    call("acquire", "orders", "--wait=0s", url).err());
         }
     }
 

@@ -330,6 +330,10 @@ public abstract class CallCommand implements Callable<Integer> {
     private Login login() {
         final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
         final boolean isSignatureRequired = configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED);
+        final Optional<Login> inUrl = options.login(isSignatureRequired);
+        if (inUrl.isPresent() && (file.isEmpty() || options.hasUrlFlag())) {
+            return inUrl.get();
+        }
         if (file.isEmpty() && isSignatureRequired) {
             throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: pass --credentials");
         }

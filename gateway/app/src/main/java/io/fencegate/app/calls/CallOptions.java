@@ -113,6 +113,11 @@ public final class CallOptions {
                 .map(login -> isSignatureRequired ? login.requiringServerSignature() : login);
     }
 
+    /** Returns whether the connection string came from {@code --url}, which overrides the settings. */
+    boolean hasUrlFlag() {
+        return urlText != null;
+    }
+
     /** Returns the TTL in the connection string. */
     Optional<String> ttl() {
         return url.ttl().map(ttl -> ttl.toMillis() + "ms");
