@@ -4,6 +4,7 @@ import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLog;
+import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
@@ -45,7 +46,8 @@ public final class Journal implements AutoCloseable {
             final WriterLock lock,
             final WriterOrigin origin,
             final JournalParts parts,
-            final JournalStart start) {
+            final JournalStart start,
+            final long generation) {
         this.directory = directory;
         this.lock = lock;
         this.origin = origin;
@@ -54,11 +56,8 @@ public final class Journal implements AutoCloseable {
         recovered = start.plan();
         recoveryNs = start.elapsedNs();
         appender = new JournalAppender(
-                parts,
-                recovered.generationNext(),
-                recovered.position(),
-                recovered.end().crc());
-        reader = new RecordReader(recovered.generationNext(), parts.segments());
+                parts, generation, recovered.position(), recovered.end().crc());
+        reader = new RecordReader(generation, parts.segments());
     }
 
     /**
@@ -99,6 +98,7 @@ public final class Journal implements AutoCloseable {
         }
         final WriterLock lock = WriterLock.take(directory);
         try (FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+            JournalRole.requireSingle(directory.root());
             final WriterOrigin origin = WriterOrigin.of(directory);
             final boolean isNew = !directory.holdsJournal();
             if (isNew) {
@@ -115,6 +115,40 @@ public final class Journal implements AutoCloseable {
             }
             return startGeneration(new Starting(directory, config, lock, origin, start.raisedTo(floor)), ledger);
         } catch (final Throwable e) {
+            CloseHelper.quietClose(lock);
+            throw e;
+        }
+    }
+
+    /**
+     * Takes the writer's lock, recovers a replica's journal, and continues its last generation in a new segment. No
+     * record is added, so positions stay the same on all members. An unsynced tail is removed: the log has it.
+     *
+     * @param config of the journal
+     * @param handler receives the recovered resources
+     * @return the journal, ready for {@link JournalAppender#appendReplicated}
+     * @throws JournalInUseException if another gateway is its writer
+     * @throws io.fencegate.journal.recovery.JournalCorruptException if it is damaged, or there is none
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is something else, or newer
+     * @throws UncheckedIOException if the directory cannot be written
+     */
+    public static Journal resume(final JournalConfig config, final RecoveryHandler handler) {
+        final JournalDirectory directory = new JournalDirectory(config.directory());
+        FileSystemKind.below(directory.root()).check(directory.root());
+        final WriterLock lock = WriterLock.take(directory);
+        Starting starting = null;
+        try (FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+            final JournalStart start = JournalStart.recover(directory, ledger, handler);
+            start.removeTail(directory);
+            starting = new Starting(directory, config, lock, WriterOrigin.of(directory), start);
+            starting.firstSegment = SegmentLocator.segment(start.plan().end().locator()) + 1;
+            StartOrder.resume(start.plan(), ledger, starting);
+            lock.started();
+            return starting.journal;
+        } catch (final Throwable e) {
+            if (starting != null) {
+                CloseHelper.quietCloseAll(starting.segments, starting.fenceLog);
+            }
             CloseHelper.quietClose(lock);
             throw e;
         }
@@ -139,6 +173,7 @@ public final class Journal implements AutoCloseable {
         private final WriterLock lock;
         private final WriterOrigin origin;
         private final JournalStart start;
+        private int firstSegment = 1;
         private FenceLog fenceLog;
         private Segments segments;
         private Journal journal;
@@ -179,8 +214,9 @@ public final class Journal implements AutoCloseable {
                     (int) config.segmentLength(),
                     config.freeFloorBytes(),
                     config.isSynced(),
-                    position);
-            journal = new Journal(directory, lock, origin, new JournalParts(segments, fenceLog), start);
+                    position,
+                    firstSegment);
+            journal = new Journal(directory, lock, origin, new JournalParts(segments, fenceLog), start, generation);
             journal.appender.timestampNs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         }
 
@@ -282,7 +318,7 @@ public final class Journal implements AutoCloseable {
      * @return from 1
      */
     public long generation() {
-        return recovered.generationNext();
+        return appender.generation();
     }
 
     /**

@@ -3,8 +3,10 @@ package io.fencegate.journal;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
+import io.fencegate.codecs.journal.RecordHeadEncoder;
 import io.fencegate.journal.fencelog.FenceLog;
 import io.fencegate.journal.queue.RecordAdapter;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.segment.Segment;
 import io.fencegate.journal.segment.Segments;
 import net.openhft.chronicle.bytes.BytesStore;
@@ -28,6 +30,7 @@ public final class JournalAppender {
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.RECORD_LENGTH_MAX, Long.BYTES));
     private final PointerBytesStore bytes = BytesStore.nativePointer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder().wrap(buffer, 0);
+    private final RecordHeadEncoder head = new RecordHeadEncoder().wrap(buffer, JournalLimits.HEADER_LENGTH);
     private final RecordEncoder encoder = new RecordEncoder().wrap(buffer, 0);
     private final RaisedFence anonymousFence = new RaisedFence();
     private long timestampNs;
@@ -126,6 +129,23 @@ public final class JournalAppender {
     }
 
     /** The encoder, set up for the record after the last one. */
+    /**
+     * Appends a record that the leader of a replicated gateway has encoded.
+     *
+     * @param record whose position is the next one
+     * @return the record's position
+     */
+    public long appendReplicated(final RecordView record) {
+        if (record.position() != position + 1) {
+            throw new IllegalArgumentException(
+                    "record is out of order: position=" + record.position() + " expected=" + (position + 1));
+        }
+        final int length = record.encoded().capacity();
+        buffer.putBytes(0, record.encoded(), 0, length);
+        head.syncedPosition(segments.syncedPosition()).previousCrc(Integer.toUnsignedLong(crc));
+        return append(length, false);
+    }
+
     private RecordEncoder next() {
         return encoder.head(position + 1, segments.syncedPosition(), timestampNs, crc);
     }

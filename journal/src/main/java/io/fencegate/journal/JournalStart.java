@@ -133,6 +133,28 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         }
     }
 
+    /**
+     * Removes everything after the last good record, so that its generation can continue.
+     *
+     * @throws JournalCorruptException if the journal was changed by anything but a replica's appends
+     */
+    void removeTail(final JournalDirectory directory) {
+        final Checkpoint end = plan.end();
+        if (end.position() == 0 || end.isEndOfGeneration() || plan.unjournaled() > 0) {
+            throw new JournalCorruptException(
+                    directory.root().toString(), end.position(), "the last generation has ended and cannot continue");
+        }
+        try (QueueRecordSource records = new QueueRecordSource(directory, journalId, false)) {
+            final RecordView last = new RecordView();
+            if (!records.resume(end, last) || !last.isIntact()) {
+                throw new JournalCorruptException(records.file(), end.position(), "the last record is damaged");
+            }
+            records.cutBehindLastRead(end.generation() + 1);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot truncate the journal: directory=" + directory.root(), e);
+        }
+    }
+
     /** The same with what an operator tells. */
     JournalStart raisedTo(final Floor floor) {
         return new JournalStart(journalId, plan.raisedTo(floor.token()), tails, elapsedNs);

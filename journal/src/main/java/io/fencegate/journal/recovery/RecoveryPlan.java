@@ -53,8 +53,17 @@ public record RecoveryPlan(
 
     /** The checkpoint of the start: all that was recovered, synced, before a new generation. @return it */
     Checkpoint begins() {
+        return syncedEnd(generationNext());
+    }
+
+    /** The checkpoint of a start that continues the last generation. */
+    Checkpoint resumes() {
+        return syncedEnd(end.generation());
+    }
+
+    private Checkpoint syncedEnd(final long generationLast) {
         return new Checkpoint(
-                generationNext(),
+                generationLast,
                 end.generation(),
                 end.position(),
                 end.locator(),

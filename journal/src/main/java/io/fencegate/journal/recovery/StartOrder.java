@@ -29,4 +29,18 @@ public final class StartOrder {
         }
         steps.syncGeneration();
     }
+
+    /**
+     * Continues the last generation, whose torn tail has been removed. Adds no record.
+     *
+     * @param plan of recovery
+     * @param ledger that recovery filled
+     * @param steps that do it
+     */
+    public static void resume(final RecoveryPlan plan, final FenceLedger ledger, final StartSteps steps) {
+        steps.syncRecovered(plan.end().generation());
+        steps.replaceFenceLog(plan.resumes(), ledger);
+        steps.makeGeneration(
+                plan.end().generation(), plan.position(), plan.end().crc());
+    }
 }

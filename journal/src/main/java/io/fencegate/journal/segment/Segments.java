@@ -61,12 +61,35 @@ public final class Segments implements AutoCloseable {
             final long freeFloorBytes,
             final boolean isSynced,
             final long positionLast) {
+        this(maker, store, length, freeFloorBytes, isSynced, positionLast, 1);
+    }
+
+    /**
+     * Makes the next segment of a generation.
+     *
+     * @param maker of this generation's segments
+     * @param store that holds them
+     * @param length of a segment, in bytes
+     * @param freeFloorBytes the disk reserve
+     * @param isSynced whether records are synced all the time
+     * @param positionLast of the earlier segments, on disk
+     * @param number of the segment to make, from 1
+     * @throws UncheckedIOException if there is not even space for a small one
+     */
+    public Segments(
+            final SegmentMaker maker,
+            final FileStore store,
+            final int length,
+            final long freeFloorBytes,
+            final boolean isSynced,
+            final long positionLast,
+            final int number) {
         this.maker = maker;
         this.store = store;
         this.length = length & -PAGE_LENGTH;
         this.freeFloorBytes = freeFloorBytes;
         this.isSynced = isSynced;
-        current = makeForStart(1);
+        current = makeForStart(number);
         if (isFull) {
             LOGGER.warn(
                     "the disk is full; writes are refused, and opens use reserved space: store={} freeFloorBytes={}",

@@ -134,4 +134,9 @@ final class FenceArena {
     private static int nameLength(final long reference) {
         return (int) (reference & NAME_LENGTH_MASK);
     }
+
+    /** The memory now holds a copy of another arena's. */
+    void onCopied(final FenceArena original) {
+        nameBytes = original.nameBytes;
+    }
 }

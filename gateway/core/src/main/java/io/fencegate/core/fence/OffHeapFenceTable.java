@@ -29,6 +29,7 @@ public final class OffHeapFenceTable implements FenceTable {
     public static final int CAPACITY_MAX = 1 << 30;
 
     private final int capacity;
+    private final long nameSeed;
     private final int payloadLengthMax;
     private final OffHeapRegion region;
     private final long slotsAddress;
@@ -57,6 +58,7 @@ public final class OffHeapFenceTable implements FenceTable {
                     + nameBytesMax + " payloadLengthMax=" + payloadLengthMax);
         }
         this.capacity = capacity;
+        this.nameSeed = nameSeed;
         this.payloadLengthMax = payloadLengthMax;
         final long slotsLength = (long) capacity * SLOT_LENGTH;
         final long indexLength = OffHeapRegion.align(NameIndex.length(capacity));
@@ -135,6 +137,29 @@ public final class OffHeapFenceTable implements FenceTable {
         rememberLast(slot(handle), lastToken, lastSequence, lastPayloadCrc, lastRecord);
         UnsafeApi.putInt(slot(handle) + RUNNING_CRC_OFFSET, runningCrc);
         return handle;
+    }
+
+    /** {@return an empty table with the same sizes and name seed, which {@link #copyFrom} accepts} */
+    public OffHeapFenceTable newTwin() {
+        return new OffHeapFenceTable(capacity, nameBytesMax(), payloadLengthMax, nameSeed);
+    }
+
+    /**
+     * Replaces the whole content of this table.
+     *
+     * @param twin the table to copy; one of the two came from the other's {@link #newTwin()}
+     */
+    public void copyFrom(final OffHeapFenceTable twin) {
+        final boolean isTwin =
+                capacity == twin.capacity && nameBytesMax() == twin.nameBytesMax() && nameSeed == twin.nameSeed;
+        if (!isTwin || isClosed || twin.isClosed) {
+            throw new IllegalStateException("only an open table with the same layout can be copied");
+        }
+        region.copyFrom(twin.region);
+        arena.onCopied(twin.arena);
+        isOpened = twin.isOpened;
+        size = twin.size;
+        floor = twin.floor;
     }
 
     private static void rememberLast(

@@ -57,4 +57,9 @@ final class OffHeapRegion implements AutoCloseable {
             allocation = 0;
         }
     }
+
+    /** Overwrites this region with one of the same length. */
+    void copyFrom(final OffHeapRegion other) {
+        UnsafeApi.copyMemory(other.address, address, length);
+    }
 }

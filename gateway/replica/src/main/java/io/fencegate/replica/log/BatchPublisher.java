@@ -1,0 +1,207 @@
+package io.fencegate.replica.log;
+
+import static io.fencegate.replica.log.BatchDescriptor.HEADER_LENGTH;
+import static io.fencegate.replica.log.BatchDescriptor.RECORDS_LENGTH_MAX;
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.journal.MessageHeaderDecoder;
+import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.journal.RecordEncoder;
+import io.fencegate.journal.queue.RecordAdapter;
+import io.fencegate.replica.state.LogPoint;
+import io.fencegate.replica.state.Proposals;
+import io.fencegate.storage.flow.RefusedRequest;
+import io.fencegate.storage.line.RecordValues;
+import io.fencegate.storage.session.SessionIdentity;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Encodes the leader's records into a buffer, and sends them to the log in batches. While the log applies back pressure
+ * the buffer fills, and the event loop stops reading writes.
+ *
+ * <p>The service thread; does not allocate.
+ */
+final class BatchPublisher implements Proposals {
+    private static final int LENGTH_OFFSET = MessageHeaderDecoder.lengthEncodingOffset();
+
+    private final RecordEncoder encoder = new RecordEncoder();
+    private final RecordValues values = new RecordValues();
+    private final UnsafeBuffer buffer;
+    private final BooleanSupplier isLowOnSpace;
+    private final long journalId;
+    private final long generation;
+
+    /** A batch's header is written before its first record, over what has been sent. */
+    private int head = HEADER_LENGTH;
+
+    private int tail = HEADER_LENGTH;
+    private long timestampNs;
+    private long position;
+    private long sentPosition;
+    private int sentFingerprint;
+    private long sentBarrier;
+    private boolean isBarrierRequested;
+
+    BatchPublisher(
+            final UnsafeBuffer buffer, final LogPoint end, final long generation, final BooleanSupplier isLowOnSpace) {
+        this.buffer = buffer;
+        this.generation = generation;
+        this.isLowOnSpace = isLowOnSpace;
+        journalId = end.journalId();
+        position = end.position();
+        sentPosition = end.position();
+        sentFingerprint = end.fingerprint();
+    }
+
+    /**
+     * Sends what has been proposed. A barrier without records waits for the previous one, so that a flood of refused
+     * requests does not become a flood of log entries.
+     *
+     * @return the number of batches sent
+     */
+    int flush(final LogOutput log, final long acknowledgedBarrier) {
+        int batches = 0;
+        while ((head < tail || isBarrierRequested && acknowledgedBarrier == sentBarrier) && trySendBatch(log)) {
+            batches++;
+        }
+        return batches;
+    }
+
+    /** Whether enough is buffered to fill a log entry. */
+    boolean hasFullBatch() {
+        return tail - head >= RECORDS_LENGTH_MAX;
+    }
+
+    private boolean trySendBatch(final LogOutput log) {
+        int end = head;
+        int records = 0;
+        int fingerprint = sentFingerprint;
+        while (end < tail && end + lengthAt(end) - head <= RECORDS_LENGTH_MAX) {
+            fingerprint = buffer.getInt(end, LITTLE_ENDIAN);
+            end += lengthAt(end);
+            records++;
+        }
+        final boolean isLast = end == tail;
+        final int start = head - HEADER_LENGTH;
+        buffer.putInt(start, BatchDescriptor.BATCH_FORMAT, LITTLE_ENDIAN);
+        buffer.putInt(start + BatchDescriptor.PREVIOUS_FINGERPRINT_OFFSET, sentFingerprint, LITTLE_ENDIAN);
+        buffer.putLong(start + BatchDescriptor.JOURNAL_ID_OFFSET, journalId, LITTLE_ENDIAN);
+        buffer.putLong(start + BatchDescriptor.PREVIOUS_POSITION_OFFSET, sentPosition, LITTLE_ENDIAN);
+        buffer.putLong(start + BatchDescriptor.BARRIER_OFFSET, isLast ? sentBarrier + 1 : sentBarrier, LITTLE_ENDIAN);
+        if (!log.tryAppend(buffer, start, end - start)) {
+            return false;
+        }
+
+        sentPosition += records;
+        sentFingerprint = fingerprint;
+        head = end;
+        if (isLast) {
+            sentBarrier++;
+            isBarrierRequested = false;
+            head = HEADER_LENGTH;
+            tail = HEADER_LENGTH;
+        }
+        return true;
+    }
+
+    private int lengthAt(final int offset) {
+        return BatchDescriptor.align(buffer.getInt(offset + LENGTH_OFFSET, LITTLE_ENDIAN));
+    }
+
+    @Override
+    public long requestBarrier() {
+        isBarrierRequested = true;
+        return sentBarrier + 1;
+    }
+
+    @Override
+    public void onTurn(final long epochNs) {
+        timestampNs = epochNs;
+    }
+
+    @Override
+    public long generation() {
+        return generation;
+    }
+
+    @Override
+    public long position() {
+        return position;
+    }
+
+    @Override
+    public long lastLocator() {
+        return 0;
+    }
+
+    @Override
+    public boolean hasRoom(final int length) {
+        return free() >= RECORDS_LENGTH_MAX && !isLowOnSpace.getAsBoolean();
+    }
+
+    @Override
+    public boolean hasRoomForFence() {
+        return free() >= BatchDescriptor.align(JournalLimits.FENCE_LENGTH_MAX);
+    }
+
+    @Override
+    public int recordsMax() {
+        return free() / RECORDS_LENGTH_MAX;
+    }
+
+    @Override
+    public long appendAccepted(final WriteRequest write) {
+        return add(next().encodeAccepted(
+                        write.handle(),
+                        write.token(),
+                        write.sequence(),
+                        write.payloadCrc(),
+                        write.payloadBuffer(),
+                        write.payloadOffset(),
+                        write.payloadLength()));
+    }
+
+    @Override
+    public void appendFenceRaised(final int handle, final OpenRequest open) {
+        add(next().encodeFenceRaised(values.of(handle, open)));
+    }
+
+    @Override
+    public void appendFenceRaised(final int handle, final OpenRequest open, final SessionIdentity identity) {
+        add(next().encodeFenceRaised(values.of(handle, open, identity)));
+    }
+
+    @Override
+    public long logFence(final int handle, final OpenRequest open) {
+        return requestBarrier();
+    }
+
+    @Override
+    public long fenceOffsetAppended() {
+        return requestBarrier();
+    }
+
+    @Override
+    public void appendRefused(final RefusedRequest refused) {
+        add(next().encodeRefused(values.of(refused)));
+    }
+
+    private int free() {
+        return buffer.capacity() - tail;
+    }
+
+    private RecordEncoder next() {
+        return encoder.wrap(buffer, tail).head(position + 1, 0, timestampNs, 0);
+    }
+
+    private long add(final int length) {
+        final int alignedLength = BatchDescriptor.align(length);
+        buffer.putInt(tail, RecordAdapter.checksum(buffer, tail, length, 0), LITTLE_ENDIAN);
+        buffer.setMemory(tail + length, alignedLength - length, (byte) 0);
+        tail += alignedLength;
+        return ++position;
+    }
+}

@@ -1,0 +1,112 @@
+package io.fencegate.replica.log;
+
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.replica.state.AckTracker;
+import io.fencegate.replica.state.LeaderRules;
+import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.storage.flow.LawParts;
+import io.fencegate.storage.flow.LineLaw;
+import io.fencegate.storage.flow.Tally;
+import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.SessionLimits;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One period in which a member decides requests. It begins when the member has applied the whole log and nobody else
+ * can append to it. When it ends, its uncommitted decisions are simply dropped.
+ *
+ * <pre>
+ *   request -> rules() -> flush() -> log -> onApplied() -> onConfirmed() -> response
+ * </pre>
+ *
+ * <p>The service thread. Uses no clock or I/O, and does not allocate after its construction.
+ */
+public final class Leadership {
+    private final AckTracker acks = new AckTracker();
+    private final ReplicaState state;
+    private final BatchPublisher batches;
+    private final LeaderRules rules;
+
+    /**
+     * Begins to lead from the committed state.
+     *
+     * @param state which must end where the log ends
+     * @param memory overwritten
+     * @param sealer verifies opens
+     * @param limits of sessions
+     * @param responses sends responses; it reads records by the locators of {@code state}'s table
+     * @param tally counts verdicts
+     * @param isLowOnSpace whether writes are refused with {@code STORAGE_FULL}
+     */
+    public Leadership(
+            final ReplicaState state,
+            final LeaderMemory memory,
+            final Sealer sealer,
+            final SessionLimits limits,
+            final Outlet responses,
+            final Tally tally,
+            final BooleanSupplier isLowOnSpace) {
+        state.checkMayLead();
+        this.state = state;
+        memory.fences().copyFrom(state.fences());
+        batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
+        final LawParts parts = new LawParts(memory.fences(), sealer, batches, acks, true);
+        rules = new LeaderRules(parts, batches, state.fences(), limits, responses, tally);
+        batches.requestBarrier();
+    }
+
+    /** {@return the rules for the event loop} */
+    public LineLaw rules() {
+        return rules;
+    }
+
+    /** {@return whether reading more requests would no longer make the next log entry longer} */
+    public boolean hasFullBatch() {
+        return batches.hasFullBatch();
+    }
+
+    /**
+     * Sends the decided records and requested barriers to the log.
+     *
+     * @param log of this period
+     * @return the number of entries
+     */
+    public int flush(final LogOutput log) {
+        return batches.flush(log, acks.fenceOffsetSynced());
+    }
+
+    /**
+     * Notes that the member has applied an entry of this period.
+     *
+     * @param logPosition the entry's end
+     * @param barrier what {@link LogAdapter#apply} returned
+     */
+    public void onApplied(final long logPosition, final long barrier) {
+        acks.onApplied(logPosition, barrier, state.position());
+    }
+
+    /**
+     * Lets the responses for confirmed entries be sent.
+     *
+     * @param logPosition that a majority has confirmed in this term
+     * @return the number of newly acknowledged entries
+     */
+    public int onConfirmed(final long logPosition) {
+        return acks.onConfirmed(logPosition);
+    }
+
+    /** {@return a barrier that enters the log after this call} */
+    public long requestBarrier() {
+        return batches.requestBarrier();
+    }
+
+    /** {@return the last acknowledged barrier, or 0} */
+    public long acknowledgedBarrier() {
+        return acks.fenceOffsetSynced();
+    }
+
+    /** {@return the journal position up to which records are acknowledged, or 0} */
+    public long acknowledgedPosition() {
+        return acks.syncedPosition();
+    }
+}

@@ -1,0 +1,70 @@
+package io.fencegate.replica.quorum;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * The layout of a confirmation, little-endian. Later versions may append fields.
+ *
+ * <pre>
+ *   0        4          6       8         16         24            32
+ *  +--------+----------+-------+---------+----------+-------------+
+ *  | format | memberId | flags | logTerm | voteTerm | logPosition |
+ *  +--------+----------+-------+---------+----------+-------------+
+ * </pre>
+ */
+final class ConfirmationDescriptor {
+    static final int LENGTH = 32;
+    static final int LEADER_FLAG = 1;
+    static final int LOW_ON_SPACE_FLAG = 2;
+
+    private static final int FORMAT = 0x4647_0101;
+    private static final int MEMBER_ID_OFFSET = 4;
+    private static final int FLAGS_OFFSET = 6;
+    private static final int LOG_TERM_OFFSET = 8;
+    private static final int VOTE_TERM_OFFSET = 16;
+    private static final int LOG_POSITION_OFFSET = 24;
+
+    private ConfirmationDescriptor() {}
+
+    static void encode(
+            final MutableDirectBuffer buffer,
+            final int memberId,
+            final int flags,
+            final long logTerm,
+            final long voteTerm,
+            final long logPosition) {
+        buffer.putInt(0, FORMAT, LITTLE_ENDIAN);
+        buffer.putShort(MEMBER_ID_OFFSET, (short) memberId, LITTLE_ENDIAN);
+        buffer.putShort(FLAGS_OFFSET, (short) flags, LITTLE_ENDIAN);
+        buffer.putLong(LOG_TERM_OFFSET, logTerm, LITTLE_ENDIAN);
+        buffer.putLong(VOTE_TERM_OFFSET, voteTerm, LITTLE_ENDIAN);
+        buffer.putLong(LOG_POSITION_OFFSET, logPosition, LITTLE_ENDIAN);
+    }
+
+    static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int members) {
+        return length >= LENGTH && buffer.getInt(offset, LITTLE_ENDIAN) == FORMAT && memberId(buffer, offset) < members;
+    }
+
+    static int memberId(final DirectBuffer buffer, final int offset) {
+        return Short.toUnsignedInt(buffer.getShort(offset + MEMBER_ID_OFFSET, LITTLE_ENDIAN));
+    }
+
+    static boolean hasFlag(final DirectBuffer buffer, final int offset, final int flag) {
+        return (buffer.getShort(offset + FLAGS_OFFSET, LITTLE_ENDIAN) & flag) != 0;
+    }
+
+    static long logTerm(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + LOG_TERM_OFFSET, LITTLE_ENDIAN);
+    }
+
+    static long voteTerm(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + VOTE_TERM_OFFSET, LITTLE_ENDIAN);
+    }
+
+    static long logPosition(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + LOG_POSITION_OFFSET, LITTLE_ENDIAN);
+    }
+}

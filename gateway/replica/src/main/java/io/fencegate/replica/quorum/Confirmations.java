@@ -1,0 +1,198 @@
+package io.fencegate.replica.quorum;
+
+import static io.fencegate.replica.quorum.ConfirmationDescriptor.LEADER_FLAG;
+import static io.fencegate.replica.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
+
+import io.aeron.Aeron;
+import io.aeron.Subscription;
+import io.aeron.archive.status.RecordingPos;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
+import io.fencegate.replica.state.QuorumTracker;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
+
+/**
+ * Exchanges confirmations for the {@link QuorumTracker}. The leader announces itself, and each follower reports how
+ * much of that leader's log it has recorded. A report is sent together with Aeron's own, so it adds no round trip.
+ *
+ * <p>Runs at the end of each duty cycle of the consensus module, so a member cannot vote between reading its state and
+ * reporting it. Its streams are closed with that module's Aeron client. Does not allocate while a term lasts.
+ */
+public final class Confirmations implements LongConsumer {
+    /** The stream, on each member's consensus endpoint. */
+    public static final int STREAM_ID = 5202;
+
+    private static final long HEARTBEAT_MS = 50;
+    private static final int FRAGMENT_LIMIT = 64;
+    private static final int NO_MEMBER = -1;
+
+    private final UnsafeBuffer message = new UnsafeBuffer(new byte[ConfirmationDescriptor.LENGTH]);
+    private final FragmentHandler onFragment = this::onFragment;
+    private final ConsensusModule.Context consensus;
+    private final List<String> endpoints;
+    private final BooleanSupplier isLowOnSpace;
+    private final QuorumState state;
+    private final Runnable onChange;
+    private final QuorumTracker tracker;
+    private final PeerStream[] peers;
+    private final int memberId;
+    private Subscription subscription;
+    private StepDown stepDown;
+    private int leaderId = NO_MEMBER;
+    private long leaderTerm = QuorumTracker.NO_TERM;
+    private long recordingId;
+    private int recordedCounterId = CountersReader.NULL_COUNTER_ID;
+    private long sentPosition;
+    private long heartbeatMs;
+
+    /**
+     * Creates the exchange; its streams are added in the first duty cycle.
+     *
+     * @param consensus the context of this member's consensus module
+     * @param endpoints the consensus endpoints of all members, by member ID
+     * @param isLowOnSpace whether this member's disk is nearly full
+     * @param state receives the results
+     * @param onChange called after {@code state} has changed
+     */
+    public Confirmations(
+            final ConsensusModule.Context consensus,
+            final List<String> endpoints,
+            final BooleanSupplier isLowOnSpace,
+            final QuorumState state,
+            final Runnable onChange) {
+        this.consensus = consensus;
+        this.endpoints = List.copyOf(endpoints);
+        this.isLowOnSpace = isLowOnSpace;
+        this.state = state;
+        this.onChange = onChange;
+        memberId = consensus.clusterMemberId();
+        tracker = new QuorumTracker(memberId, endpoints.size());
+        peers = new PeerStream[endpoints.size()];
+    }
+
+    @Override
+    public void accept(final long nowMs) {
+        if (subscription == null) {
+            addStreams();
+        }
+        final boolean isJoined = consensus.electionStateCounter().get() == ElectionState.CLOSED.code();
+        final boolean isLeader = isJoined && consensus.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
+        final long term = consensus.leadershipTermIdCounter().get();
+        final long leadingTerm = isLeader ? term : QuorumTracker.NO_TERM;
+        final boolean isHeartbeatDue = nowMs >= heartbeatMs || tracker.term() != leadingTerm;
+        if (tracker.term() != leadingTerm) {
+            tracker.onTerm(leadingTerm);
+        }
+        if (isHeartbeatDue) {
+            heartbeatMs = nowMs + HEARTBEAT_MS;
+            connectPeers(nowMs);
+        }
+
+        subscription.poll(onFragment, FRAGMENT_LIMIT);
+        if (isLeader) {
+            lead(term, isHeartbeatDue, nowMs);
+        } else if (isJoined) {
+            follow(term, isHeartbeatDue, nowMs);
+        } else {
+            sentPosition = 0;
+        }
+        if (state.update(tracker)) {
+            onChange.run();
+        }
+    }
+
+    private void addStreams() {
+        final Aeron aeron = consensus.aeron();
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), STREAM_ID);
+        stepDown = new StepDown(consensus, endpoints.get(memberId));
+        for (int member = 0; member < peers.length; member++) {
+            peers[member] = member == memberId ? null : new PeerStream(aeron, endpoints.get(member), STREAM_ID);
+        }
+    }
+
+    private void connectPeers(final long nowMs) {
+        for (final PeerStream peer : peers) {
+            if (peer != null) {
+                peer.isAdded(nowMs);
+            }
+        }
+    }
+
+    private void lead(final long term, final boolean isHeartbeatDue, final long nowMs) {
+        // Aeron never commits beyond what the leader has recorded.
+        final long recorded = consensus.commitPositionCounter().get();
+        tracker.onConfirmation(memberId, term, term, recorded, isLowOnSpace.getAsBoolean());
+        if (!isHeartbeatDue) {
+            return;
+        }
+        if (tracker.isOutdated()) {
+            stepDown.request(term, tracker.voteTermHighest(), nowMs);
+        }
+        ConfirmationDescriptor.encode(message, memberId, LEADER_FLAG, term, term, recorded);
+        for (final PeerStream peer : peers) {
+            if (peer != null) {
+                peer.trySend(message, ConfirmationDescriptor.LENGTH, nowMs);
+            }
+        }
+    }
+
+    private void follow(final long term, final boolean isHeartbeatDue, final long nowMs) {
+        if (leaderTerm != term) {
+            return;
+        }
+        final long recorded = recordedPosition(isHeartbeatDue || sentPosition == 0);
+        if (recorded > sentPosition || isHeartbeatDue) {
+            final long voteTerm = consensus.nodeStateFile().candidateTerm().candidateTermId();
+            final int flags = isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0;
+            ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm, recorded);
+            if (peers[leaderId].trySend(message, ConfirmationDescriptor.LENGTH, nowMs)) {
+                sentPosition = recorded;
+            }
+        }
+    }
+
+    /** The archive advances its counter after it has synced. Each election starts another counter. */
+    private long recordedPosition(final boolean maySearch) {
+        final CountersReader counters = consensus.aeron().countersReader();
+        if (!isRecording(counters) && maySearch) {
+            recordingId = consensus.recordingLog().findLastTermRecordingId();
+            recordedCounterId = RecordingPos.findCounterIdByRecording(counters, recordingId, Aeron.NULL_VALUE);
+        }
+        return isRecording(counters) ? counters.getCounterValue(recordedCounterId) : 0;
+    }
+
+    private boolean isRecording(final CountersReader counters) {
+        return recordedCounterId != CountersReader.NULL_COUNTER_ID
+                && RecordingPos.isActive(counters, recordedCounterId, recordingId);
+    }
+
+    private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (!ConfirmationDescriptor.isValid(buffer, offset, length, peers.length)) {
+            return;
+        }
+        final int sender = ConfirmationDescriptor.memberId(buffer, offset);
+        final long logTerm = ConfirmationDescriptor.logTerm(buffer, offset);
+        if (sender == memberId) {
+            return;
+        }
+        if (!ConfirmationDescriptor.hasFlag(buffer, offset, LEADER_FLAG)) {
+            tracker.onConfirmation(
+                    sender,
+                    logTerm,
+                    ConfirmationDescriptor.voteTerm(buffer, offset),
+                    ConfirmationDescriptor.logPosition(buffer, offset),
+                    ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
+        } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
+            leaderId = sender;
+            leaderTerm = logTerm;
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.fencegate.replica.quorum;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.exceptions.RegistrationException;
+import org.agrona.DirectBuffer;
+
+/** A publication to one member. It never waits: a message that cannot be sent now is dropped. One thread. */
+final class PeerStream {
+    private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=";
+    private static final long RETRY_MS = 1000;
+
+    private final Aeron aeron;
+    private final String endpoint;
+    private final int streamId;
+    private long registrationId = Aeron.NULL_VALUE;
+    private long retryMs;
+    private ExclusivePublication publication;
+
+    PeerStream(final Aeron aeron, final String endpoint, final int streamId) {
+        this.aeron = aeron;
+        this.endpoint = endpoint;
+        this.streamId = streamId;
+    }
+
+    boolean trySend(final DirectBuffer message, final int length, final long nowMs) {
+        return isAdded(nowMs) && publication.offer(message, 0, length) > 0;
+    }
+
+    /** Takes a step towards adding the publication, so that it is connected before it is needed. */
+    boolean isAdded(final long nowMs) {
+        if (publication == null && nowMs >= retryMs) {
+            try {
+                if (registrationId == Aeron.NULL_VALUE) {
+                    registrationId = aeron.asyncAddExclusivePublication(CHANNEL + endpoint, streamId);
+                }
+                publication = aeron.getExclusivePublication(registrationId);
+            } catch (final RegistrationException unresolved) {
+                // The node reports a host name that does not resolve; it may resolve later.
+                registrationId = Aeron.NULL_VALUE;
+                retryMs = nowMs + RETRY_MS;
+            }
+        }
+        return publication != null;
+    }
+}

@@ -1,0 +1,47 @@
+package io.fencegate.replica.quorum;
+
+import io.fencegate.replica.state.QuorumTracker;
+
+/** What the consensus thread has learned from confirmations, for the service thread. */
+public final class QuorumState {
+    private volatile long leadingTerm = QuorumTracker.NO_TERM;
+    private volatile long confirmedPosition;
+    private volatile boolean isLowOnSpace;
+
+    /** {@return the term in which this member leads, or {@link QuorumTracker#NO_TERM}} */
+    public long leadingTerm() {
+        return leadingTerm;
+    }
+
+    /**
+     * Returns the log position that a majority has confirmed.
+     *
+     * @param term in which the caller proposes
+     * @return the position, or 0 if this member no longer leads that term
+     */
+    public long confirmedPosition(final long term) {
+        final long position = confirmedPosition;
+        return leadingTerm == term ? position : 0;
+    }
+
+    /** {@return whether a majority is low on disk space} */
+    public boolean isLowOnSpace() {
+        return isLowOnSpace;
+    }
+
+    /** Returns whether anything changed. A position of a new term is published after that term. */
+    boolean update(final QuorumTracker tracker) {
+        final long position = tracker.confirmedPosition();
+        final boolean isLow = tracker.isLowOnSpace();
+        if (leadingTerm == tracker.term() && confirmedPosition == position && isLowOnSpace == isLow) {
+            return false;
+        }
+        if (leadingTerm != tracker.term()) {
+            confirmedPosition = 0;
+            leadingTerm = tracker.term();
+        }
+        confirmedPosition = position;
+        isLowOnSpace = isLow;
+        return true;
+    }
+}

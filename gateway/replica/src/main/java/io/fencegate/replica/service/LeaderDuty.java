@@ -1,0 +1,132 @@
+package io.fencegate.replica.service;
+
+import io.aeron.cluster.service.Cluster;
+import io.fencegate.replica.log.Leadership;
+import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.replay.ReplayBounds;
+import org.agrona.CloseHelper;
+
+/**
+ * Begins and ends this member's periods of leadership, and does the leader's part of each duty cycle.
+ *
+ * <p>An elected member opens a session with the log. Only the newest session's entries count, so when the member
+ * applies the opening of its own, it has applied everything that will ever precede its entries.
+ *
+ * <p>The service thread, except for the methods of {@link ReplayBounds}.
+ */
+final class LeaderDuty implements ReplayBounds {
+    private final MemberParts parts;
+    private final Replica replica;
+    private long term = QuorumTracker.NO_TERM;
+    private LogSession session;
+    private Leadership leadership;
+    private long inquiryBarrier;
+    private volatile long acknowledgedPosition;
+    private volatile boolean isServing;
+
+    LeaderDuty(final MemberParts parts, final Replica replica) {
+        this.parts = parts;
+        this.replica = replica;
+    }
+
+    /** Follows elections, and takes confirmations. Call it before the event loop's duty cycle. */
+    int beforeRequests(final Cluster cluster, final long writerSession, final long nowNs) {
+        final long leadingTerm =
+                cluster.role() == Cluster.Role.LEADER ? parts.quorum().leadingTerm() : QuorumTracker.NO_TERM;
+        if (leadingTerm != term || session != null && session.isLost()) {
+            resign();
+            term = leadingTerm;
+        }
+        if (term == QuorumTracker.NO_TERM) {
+            return 0;
+        }
+        if (session == null) {
+            session = new LogSession(cluster.aeron(), parts.sessions(), term);
+        }
+        if (session.poll(nowNs)) {
+            parts.wakeConsensus().run();
+        }
+        if (leadership == null && !session.isLost() && session.is(writerSession)) {
+            leadership = replica.lead();
+            isServing = true;
+        }
+        return leadership == null ? 0 : acknowledge();
+    }
+
+    /** Sends what was decided to the log. Call it after the event loop's duty cycle. */
+    int afterRequests() {
+        if (leadership == null) {
+            return 0;
+        }
+        final int inquiries = answerInquiry();
+        final int batches = leadership.flush(session);
+        if (batches > 0) {
+            parts.wakeConsensus().run();
+        }
+        return inquiries + batches;
+    }
+
+    /** Whether the event loop should read more requests before the next log entry is sent. */
+    boolean wantsMoreRequests() {
+        return leadership != null && !leadership.hasFullBatch();
+    }
+
+    void onApplied(final long sessionId, final long logPosition, final long barrier) {
+        if (leadership != null && session.is(sessionId)) {
+            leadership.onApplied(logPosition, barrier);
+        }
+    }
+
+    /** A session's entries no longer count, because it was closed or a newer one was opened. */
+    void onWriterEnded(final long sessionId) {
+        if (session != null && session.is(sessionId)) {
+            resign();
+        }
+    }
+
+    void resign() {
+        if (leadership != null) {
+            isServing = false;
+            leadership = null;
+            inquiryBarrier = 0;
+            replica.agents().line().standBy();
+        }
+        CloseHelper.close(session);
+        session = null;
+    }
+
+    @Override
+    public long durablePosition() {
+        return acknowledgedPosition;
+    }
+
+    @Override
+    public boolean isServing() {
+        return isServing;
+    }
+
+    private int acknowledge() {
+        final int batches = leadership.onConfirmed(parts.quorum().confirmedPosition(term));
+        if (leadership.acknowledgedPosition() > acknowledgedPosition) {
+            acknowledgedPosition = leadership.acknowledgedPosition();
+        }
+        return batches;
+    }
+
+    /** Where a replay ends is a read like any other, so it waits for a barrier too. */
+    private int answerInquiry() {
+        final ResourceInquiry inquiry = replica.agents().errands().inquiry();
+        if (!inquiry.isAsked()) {
+            return 0;
+        }
+        if (inquiryBarrier == 0) {
+            inquiryBarrier = leadership.requestBarrier();
+        }
+        if (leadership.acknowledgedBarrier() < inquiryBarrier) {
+            return 0;
+        }
+        inquiryBarrier = 0;
+        return inquiry.answer(replica.state().fences(), replica.state().position());
+    }
+}

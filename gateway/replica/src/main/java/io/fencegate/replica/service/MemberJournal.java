@@ -1,0 +1,101 @@
+package io.fencegate.replica.service;
+
+import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalAppender;
+import io.fencegate.journal.LogicalRecord;
+import io.fencegate.journal.StoredRecords;
+import io.fencegate.journal.recovery.Checkpoint;
+import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.replica.state.LogPoint;
+import io.fencegate.replica.state.ReplicaJournal;
+import io.fencegate.replica.state.UnfitMemberException;
+import io.fencegate.replica.transfer.Donor;
+import io.fencegate.storage.durability.AppendedPosition;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A member's journal as the log is applied to it. The log is what makes a record durable, so the journal is synced only
+ * now and then, and before a snapshot lets that log be purged.
+ *
+ * <p>The service thread, except for the methods of {@link Donor}.
+ */
+final class MemberJournal implements ReplicaJournal, Donor {
+    private static final long SYNC_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final AppendedPosition toSync = new AppendedPosition();
+    private final AtomicLong lastLocator = new AtomicLong();
+    private final Journal journal;
+    private final JournalAppender appender;
+    private final Runnable idle;
+    private long syncedNs = System.nanoTime();
+
+    /** {@code idle} is called while waiting for the journal's agents. */
+    MemberJournal(final Journal journal, final Runnable idle) {
+        this.journal = journal;
+        this.idle = idle;
+        appender = journal.appender();
+        lastLocator.set(journal.recovered().end().locator());
+    }
+
+    LogPoint recoveredEnd() {
+        final Checkpoint end = journal.recovered().end();
+        final RecordView last = new RecordView();
+        try (StoredRecords stored = journal.openStored()) {
+            if (!stored.read(end.generation(), end.position(), end.locator(), last)) {
+                throw new IllegalStateException("the journal's last record is gone: position=" + end.position());
+            }
+            return new LogPoint(
+                    journal.journalId(),
+                    end.position(),
+                    new LogicalRecord().of(last).fingerprint());
+        }
+    }
+
+    @Override
+    public long append(final RecordView record) {
+        while (!appender.hasRoom(record.bytes().capacity())) {
+            if (journal.isDiskFull()) {
+                throw new UnfitMemberException("the disk is full, so this member cannot store the cluster's records:"
+                        + " position=" + record.position() + "; free some space and start it again");
+            }
+            idle.run();
+        }
+        appender.appendReplicated(record);
+        lastLocator.setRelease(appender.lastLocator());
+        return appender.lastLocator();
+    }
+
+    AppendedPosition toSync() {
+        return toSync;
+    }
+
+    void syncIfDue(final long nowNs) {
+        if (nowNs - syncedNs >= SYNC_INTERVAL_NS) {
+            syncedNs = nowNs;
+            toSync.publish(appender.position());
+        }
+    }
+
+    void awaitSync() {
+        toSync.publish(appender.position());
+        while (journal.syncedPosition() < appender.position()) {
+            idle.run();
+        }
+    }
+
+    @Override
+    public long generation() {
+        return journal.generation();
+    }
+
+    @Override
+    public long position() {
+        return journal.position();
+    }
+
+    @Override
+    public long lastLocator() {
+        return lastLocator.getAcquire();
+    }
+}

@@ -1,0 +1,25 @@
+package io.fencegate.replica.service;
+
+import io.fencegate.replica.quorum.QuorumState;
+import io.fencegate.storage.FailStop;
+import io.fencegate.storage.GatewayConfig;
+
+/**
+ * What the service shares with the rest of its member.
+ *
+ * @param config the gateway's settings
+ * @param quorum what the confirmations have shown
+ * @param sessions the credentials for the log
+ * @param disk watches the free space
+ * @param wakeService ends the service thread's sleep
+ * @param wakeConsensus ends the sleep of the thread that runs the consensus module and the media driver
+ * @param failStop called when a background agent fails
+ */
+public record MemberParts(
+        GatewayConfig config,
+        QuorumState quorum,
+        OwnSessions sessions,
+        DiskWatch disk,
+        Runnable wakeService,
+        Runnable wakeConsensus,
+        FailStop failStop) {}

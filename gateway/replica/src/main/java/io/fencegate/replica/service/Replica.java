@@ -1,0 +1,125 @@
+package io.fencegate.replica.service;
+
+import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.journal.Journal;
+import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.replica.log.LeaderMemory;
+import io.fencegate.replica.log.Leadership;
+import io.fencegate.replica.state.LogPoint;
+import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.replica.transfer.JournalSeeding;
+import io.fencegate.storage.FenceLimits;
+import io.fencegate.storage.GatewayAgents;
+import io.fencegate.storage.GatewayConfig;
+import io.fencegate.storage.line.GatewayFacts;
+import io.fencegate.storage.recovery.FenceRecovery;
+import io.fencegate.storage.replay.ReplayBounds;
+import java.security.SecureRandom;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+
+/**
+ * What a member has open: its journal, its two fence tables, and the gateway's agents.
+ *
+ * <p>Opened and used by the service thread, and closed after that thread has ended.
+ */
+final class Replica implements AutoCloseable {
+    private final MemberParts parts;
+    private final GatewayConfig config;
+    private final GatewayAgents agents;
+    private final Agent waker;
+    private OffHeapFenceTable fences;
+    private LeaderMemory leaderMemory;
+    private Journal journal;
+    private MemberJournal memberJournal;
+    private ReplicaState state;
+
+    Replica(final MemberParts parts) {
+        this.parts = parts;
+        config = parts.config();
+        agents = new GatewayAgents(config, parts.failStop(), parts.wakeConsensus());
+        waker = agents.waker(parts.wakeService());
+    }
+
+    /** Recovers or copies the journal, and lets clients connect. {@code idle} is the service thread's pause. */
+    void open(final JournalSeeding seeding, final LogPoint snapshot, final ReplayBounds bounds, final Runnable idle) {
+        journal = seeding.open(snapshot.position(), this::newRecovery);
+        fences.raiseFloor(journal.recovered().floor());
+        leaderMemory = LeaderMemory.of(fences);
+        memberJournal = new MemberJournal(journal, () -> {
+            wakeAgents();
+            idle.run();
+        });
+        state = new ReplicaState(
+                fences,
+                memberJournal,
+                memberJournal.recoveredEnd(),
+                agents.sealer().hasKey());
+        state.restore(snapshot);
+
+        agents.connect();
+        agents.line().standBy();
+        agents.startBackground(journal, memberJournal.toSync(), bounds);
+        agents.runPeriodically(parts.disk(), DiskWatch.INTERVAL_MS);
+        agents.listen();
+    }
+
+    /** Makes the event loop decide requests, from the committed state on. */
+    Leadership lead() {
+        final GatewayFacts facts = new GatewayFacts(
+                journal.identity(),
+                journal.generation(),
+                config.fences().payloadLengthMax(),
+                config.sessions().answersPendingMax());
+        final Leadership leadership = new Leadership(
+                state,
+                leaderMemory,
+                agents.sealer(),
+                config.sessions(),
+                agents.line().responses(facts, journal.reader(), fences),
+                agents.counters(),
+                parts.quorum()::isLowOnSpace);
+        agents.line().lead(leadership.rules());
+        return leadership;
+    }
+
+    int wakeAgents() {
+        try {
+            return waker.doWork();
+        } catch (final Exception e) {
+            throw new IllegalStateException("cannot wake the gateway's agents", e);
+        }
+    }
+
+    GatewayAgents agents() {
+        return agents;
+    }
+
+    MemberJournal journal() {
+        return memberJournal;
+    }
+
+    ReplicaState state() {
+        return state;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(this::closeEventLoop, agents::stopBackground, journal, agents, leaderMemory, fences);
+    }
+
+    private void closeEventLoop() {
+        if (agents.line() != null) {
+            agents.line().onClose();
+        }
+    }
+
+    private RecoveryHandler newRecovery() {
+        CloseHelper.close(fences);
+        final FenceLimits limits = config.fences();
+        fences = new OffHeapFenceTable(
+                limits.resourcesMax(), limits.nameBytesMax(), limits.payloadLengthMax(), new SecureRandom().nextLong());
+        return new FenceRecovery(
+                fences, config.journal().directory().toString(), agents.sealer().hasKey(), () -> {});
+    }
+}

@@ -1,0 +1,229 @@
+package io.fencegate.replica.service;
+
+import io.aeron.ExclusivePublication;
+import io.aeron.Image;
+import io.aeron.Publication;
+import io.aeron.cluster.codecs.CloseReason;
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.logbuffer.Header;
+import io.fencegate.journal.Floor;
+import io.fencegate.replica.log.LogAdapter;
+import io.fencegate.replica.log.ReplicaSnapshot;
+import io.fencegate.replica.transfer.JournalSeeding;
+import io.fencegate.replica.transfer.JournalServer;
+import io.fencegate.replica.transfer.MemberJournalFiles;
+import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.storage.line.LineAgent;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * A member's service. It applies the log to the journal, and between entries it runs the gateway's event loop, which
+ * serves clients while the member leads.
+ *
+ * <pre>
+ *   client -> event loop -> Leadership -> log -> onSessionMessage -> journal
+ *   client &lt;- event loop &lt;- Leadership &lt;- applied, and confirmed by a majority
+ * </pre>
+ *
+ * <p>The service thread; does not allocate per request. Close it after that thread has ended.
+ */
+public final class ReplicaService implements ClusteredService, AutoCloseable {
+    /** Duty cycles of the event loop whose records share a log entry, if requests keep arriving. */
+    private static final int CYCLES_PER_BATCH = 16;
+
+    private final LogAdapter log = new LogAdapter();
+    private final MemberParts parts;
+    private final Supplier<JournalSeeding.Peers> peers;
+    private final Floor floor;
+    private final Consumer<String> progress;
+    private final Replica replica;
+    private final LeaderDuty leader;
+    private Cluster cluster;
+    private LineAgent line;
+    private JournalServer server;
+    private volatile JournalSeeding seeding;
+    private volatile boolean isCancelled;
+    private volatile boolean isOpen;
+    private long writerSession = ReplicaSnapshot.NO_SESSION;
+    private boolean isWaiting;
+
+    /**
+     * Creates the service; it opens its journal when the cluster starts it.
+     *
+     * @param parts shared with the rest of the member
+     * @param peers asked once the member belongs to a cluster
+     * @param floor the token floor of a new journal
+     * @param progress receives one-line notices
+     */
+    public ReplicaService(
+            final MemberParts parts,
+            final Supplier<JournalSeeding.Peers> peers,
+            final Floor floor,
+            final Consumer<String> progress) {
+        this.parts = parts;
+        this.peers = peers;
+        this.floor = floor;
+        this.progress = progress;
+        replica = new Replica(parts);
+        leader = new LeaderDuty(parts, replica);
+    }
+
+    /** {@return whether the journal is open and clients can connect; any thread} */
+    public boolean isOpen() {
+        return isOpen;
+    }
+
+    /** {@return whether this member decides requests; any thread} */
+    public boolean isServing() {
+        return leader.isServing();
+    }
+
+    /** {@return the position of the journal's last record, or 0 before it is open; any thread} */
+    public long position() {
+        return isOpen ? replica.journal().position() : 0;
+    }
+
+    /** {@return the gateway's counters, or null before it is open; any thread} */
+    public GatewayCounters counters() {
+        return isOpen ? replica.agents().counters() : null;
+    }
+
+    /** Ends a wait for a peer's journal, so that the service thread can be stopped. Any thread. */
+    public void cancelSeeding() {
+        isCancelled = true;
+        CloseHelper.close(seeding);
+    }
+
+    @Override
+    public void onStart(final Cluster startedCluster, final Image snapshotImage) {
+        cluster = startedCluster;
+        final ReplicaSnapshot snapshot = snapshotImage == null ? ReplicaSnapshot.NONE : load(snapshotImage);
+        writerSession = snapshot.writerSession();
+
+        final JournalSeeding.Peers members = peers.get();
+        server = new JournalServer(
+                members.addresses().get(members.memberId()),
+                new MemberJournalFiles(parts.config().journal().directory()),
+                members.clusterId());
+        seeding = new JournalSeeding(DiskWatch.withLowerReserve(parts.config().journal()), members, floor, progress);
+        if (isCancelled) {
+            seeding.close();
+        }
+        replica.open(seeding, snapshot.point(), leader, this::idle);
+        server.offer(replica.journal());
+        line = replica.agents().line();
+        isOpen = true;
+    }
+
+    @Override
+    public void onSessionOpen(final ClientSession session, final long timestamp) {
+        leader.onWriterEnded(writerSession);
+        writerSession = session.id();
+    }
+
+    @Override
+    public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
+        leader.onWriterEnded(session.id());
+        if (session.id() == writerSession) {
+            writerSession = ReplicaSnapshot.NO_SESSION;
+        }
+    }
+
+    @Override
+    public void onSessionMessage(
+            final ClientSession session,
+            final long timestamp,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final Header header) {
+        if (session != null && session.id() == writerSession) {
+            final long barrier = log.apply(replica.state(), buffer, offset, length);
+            leader.onApplied(writerSession, cluster.logPosition(), barrier);
+        }
+    }
+
+    @Override
+    public int doBackgroundWork(final long nowNs) {
+        if (isWaiting || !isOpen) {
+            return 0;
+        }
+        int work = leader.beforeRequests(cluster, writerSession, nowNs);
+        int cycles = 0;
+        int cycleWork;
+        do {
+            cycleWork = line.doWork();
+            work += cycleWork;
+        } while (cycleWork > 1 && ++cycles < CYCLES_PER_BATCH && leader.wantsMoreRequests());
+        work += leader.afterRequests();
+        replica.journal().syncIfDue(nowNs);
+        return work + replica.wakeAgents();
+    }
+
+    @Override
+    public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
+        replica.journal().awaitSync();
+        final DirectBuffer snapshot = new ReplicaSnapshot(replica.state().logged(), writerSession).encode();
+        long result;
+        while ((result = snapshotPublication.offer(snapshot)) < 0) {
+            if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
+                throw new IllegalStateException("cannot write the snapshot: " + Publication.errorString(result));
+            }
+            idle();
+        }
+    }
+
+    @Override
+    public void onRoleChange(final Cluster.Role newRole) {
+        if (newRole != Cluster.Role.LEADER) {
+            leader.resign();
+        }
+    }
+
+    @Override
+    public void onTimerEvent(final long correlationId, final long timestamp) {
+        // This service schedules no timers.
+    }
+
+    @Override
+    public void onTerminate(final Cluster terminatedCluster) {
+        // The owner closes this service.
+    }
+
+    @Override
+    public void close() {
+        isOpen = false;
+        CloseHelper.closeAll(server, replica);
+    }
+
+    /** Aeron runs the background work whenever a callback idles, but the event loop must not run inside an entry. */
+    private void idle() {
+        isWaiting = true;
+        cluster.idleStrategy().idle();
+        isWaiting = false;
+    }
+
+    private ReplicaSnapshot load(final Image image) {
+        final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+        final int[] length = {0};
+        while (length[0] == 0) {
+            final int fragments = image.poll(
+                    (buffer, offset, count, header) -> {
+                        bytes.putBytes(0, buffer, offset, count);
+                        length[0] = count;
+                    },
+                    1);
+            if (fragments == 0 && (image.isClosed() || image.isEndOfStream())) {
+                throw new IllegalStateException("the snapshot is truncated: position=" + image.position());
+            }
+            idle();
+        }
+        return ReplicaSnapshot.decode(bytes, 0, length[0]);
+    }
+}

@@ -1,0 +1,107 @@
+package io.fencegate.replica.state;
+
+import io.fencegate.core.fence.FenceTable;
+import io.fencegate.storage.flow.LawParts;
+import io.fencegate.storage.flow.LineLaw;
+import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.flow.Tally;
+import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.session.SessionLimits;
+
+/**
+ * The single gateway's rules, run by the leader on a table that includes its uncommitted records. Every response also
+ * waits for a barrier requested after its request. So no response rests on a record that is later lost, and a deposed
+ * leader sends none.
+ *
+ * <p>The service thread; does not allocate.
+ */
+public final class LeaderRules implements LineLaw {
+    private final ServingLaw rules;
+    private final Proposals proposals;
+    private final FenceTable committed;
+    private final Outlet responses;
+
+    /**
+     * Creates the rules for one period of leadership.
+     *
+     * @param parts a copy of the committed table, with {@code proposals} as recorder and an {@link AckTracker}
+     * @param proposals takes records and barriers
+     * @param committed the table of the member's journal
+     * @param limits of sessions
+     * @param responses sends what may be sent
+     * @param tally counts verdicts
+     */
+    public LeaderRules(
+            final LawParts parts,
+            final Proposals proposals,
+            final FenceTable committed,
+            final SessionLimits limits,
+            final Outlet responses,
+            final Tally tally) {
+        this.proposals = proposals;
+        this.committed = committed;
+        this.responses = responses;
+        rules = new ServingLaw(parts, limits, this::onResponse, tally);
+    }
+
+    @Override
+    public void onRequests(final Session session, final int responseCount) {
+        session.answers().holdNewest(responseCount, proposals.requestBarrier());
+    }
+
+    @Override
+    public void onTurn(final long nowNs, final long epochNs) {
+        rules.onTurn(nowNs, epochNs);
+    }
+
+    @Override
+    public RequestHandler requests() {
+        return rules.requests();
+    }
+
+    @Override
+    public int recordsMax() {
+        return rules.recordsMax();
+    }
+
+    @Override
+    public boolean hasRoomForFence() {
+        return rules.hasRoomForFence();
+    }
+
+    @Override
+    public Outlet outlet() {
+        return rules.outlet();
+    }
+
+    @Override
+    public long durablePosition() {
+        return rules.durablePosition();
+    }
+
+    @Override
+    public long fenceOffsetSynced() {
+        return rules.fenceOffsetSynced();
+    }
+
+    @Override
+    public void onEnd(final Session session, final SessionEnd reason) {
+        rules.onEnd(session, reason);
+    }
+
+    /** Only the committed table has locators. Its last record is the one that the read found, or a newer one. */
+    private Outlet.Result onResponse(final Session session, final Answer answer, final long durablePosition) {
+        if (answer.kind() == AnswerKind.LAST_RECORD && answer.record().locator() == 0) {
+            answer.lastRecord(answer.correlationId(), answer.templateId(), committed, answer.handle());
+            if (answer.record().position() > durablePosition) {
+                return Outlet.Result.WAITS;
+            }
+        }
+        return responses.onAnswer(session, answer, durablePosition);
+    }
+}

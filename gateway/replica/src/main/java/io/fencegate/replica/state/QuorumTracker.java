@@ -1,0 +1,119 @@
+package io.fencegate.replica.state;
+
+import java.util.Arrays;
+
+/**
+ * Finds the log position that a majority has confirmed in the leader's term.
+ *
+ * <p>Aeron's own commit position is not enough to acknowledge a write. It also counts positions that members report for
+ * the log of an older term, and members that have since voted for another leader. Here a member counts only if it
+ * follows this term and has taken part in no later election.
+ *
+ * <p>One thread; does not allocate.
+ */
+public final class QuorumTracker {
+    /** Stands for no term. */
+    public static final long NO_TERM = -1;
+
+    private final int memberId;
+    private final long[] positions;
+    private final boolean[] areLowOnSpace;
+    private long term = NO_TERM;
+    private long voteTermHighest = NO_TERM;
+
+    /**
+     * Creates a tracker for a member that does not lead.
+     *
+     * @param memberId this member
+     * @param members the size of the cluster
+     */
+    public QuorumTracker(final int memberId, final int members) {
+        this.memberId = memberId;
+        positions = new long[members];
+        areLowOnSpace = new boolean[members];
+    }
+
+    /**
+     * Forgets all confirmations.
+     *
+     * @param leadingTerm the term in which this member now leads, or {@link #NO_TERM}
+     */
+    public void onTerm(final long leadingTerm) {
+        term = leadingTerm;
+        voteTermHighest = leadingTerm;
+        Arrays.fill(positions, 0);
+        Arrays.fill(areLowOnSpace, false);
+    }
+
+    /**
+     * Takes a member's confirmation, which may be this member's own.
+     *
+     * @param member the sender
+     * @param logTerm the term whose leader it follows
+     * @param voteTerm the highest term in which it was a candidate or was asked to vote
+     * @param logPosition up to which that leader's log is on its disk
+     * @param isLowOnSpace whether its disk is nearly full
+     */
+    public void onConfirmation(
+            final int member,
+            final long logTerm,
+            final long voteTerm,
+            final long logPosition,
+            final boolean isLowOnSpace) {
+        if (term == NO_TERM || logTerm != term) {
+            return;
+        }
+        voteTermHighest = Math.max(voteTermHighest, voteTerm);
+        areLowOnSpace[member] = isLowOnSpace;
+        if (voteTerm <= term) {
+            positions[member] = Math.max(positions[member], logPosition);
+        }
+    }
+
+    /** {@return the highest log position that this member and enough others for a majority have confirmed, or 0} */
+    public long confirmedPosition() {
+        long confirmed = 0;
+        for (final long candidate : positions) {
+            if (candidate > confirmed && isMajority(countFrom(candidate))) {
+                confirmed = candidate;
+            }
+        }
+        return Math.min(confirmed, positions[memberId]);
+    }
+
+    /** {@return whether a majority is low on space; a minority stops when it runs out, and the others go on} */
+    public boolean isLowOnSpace() {
+        int count = 0;
+        for (final boolean isLow : areLowOnSpace) {
+            count += isLow ? 1 : 0;
+        }
+        return isMajority(count);
+    }
+
+    /** {@return whether a follower knows a later term, and so can confirm nothing until there is a new election} */
+    public boolean isOutdated() {
+        return voteTermHighest > term;
+    }
+
+    /** {@return the highest term that a follower has reported} */
+    public long voteTermHighest() {
+        return voteTermHighest;
+    }
+
+    /** {@return the term in which this member leads, or {@link #NO_TERM}} */
+    public long term() {
+        return term;
+    }
+
+    private int countFrom(final long position) {
+        int count = 0;
+        for (final long other : positions) {
+            count += other >= position ? 1 : 0;
+        }
+        return count;
+    }
+
+    private boolean isMajority(final int count) {
+        return count > positions.length / 2;
+    }
+}

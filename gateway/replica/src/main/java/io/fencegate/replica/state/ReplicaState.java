@@ -1,0 +1,181 @@
+package io.fencegate.replica.state;
+
+import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.RecordRef;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.journal.recovery.RecordView;
+
+/**
+ * The committed state of a member: its journal and the fence table that summarises it. The log carries records that the
+ * leader has already decided, so applying one involves no decision and nothing local can change the result.
+ *
+ * <p>The journal may be ahead of the log, after a restart or a copy. Records that it already has are skipped, and the
+ * last of them is compared.
+ *
+ * <p>The service thread; applying does not allocate.
+ */
+public final class ReplicaState {
+    private final OpenRequest fence = new OpenRequest();
+    private final RecordRef stored = new RecordRef();
+    private final OffHeapFenceTable fences;
+    private final ReplicaJournal journal;
+    private final boolean hasKey;
+    private final long journalId;
+    private long position;
+    private int fingerprint;
+    private long loggedPosition;
+    private int loggedFingerprint;
+
+    /**
+     * Continues a recovered journal.
+     *
+     * @param fences recovered from the journal
+     * @param journal that takes further records
+     * @param end the journal's last record
+     * @param hasKey whether this member could verify seals as a leader
+     */
+    public ReplicaState(
+            final OffHeapFenceTable fences, final ReplicaJournal journal, final LogPoint end, final boolean hasKey) {
+        this.fences = fences;
+        this.journal = journal;
+        this.hasKey = hasKey;
+        journalId = end.journalId();
+        position = end.position();
+        fingerprint = end.fingerprint();
+    }
+
+    /**
+     * Continues the log after a snapshot.
+     *
+     * @param snapshot what {@link #logged()} returned when it was taken
+     */
+    public void restore(final LogPoint snapshot) {
+        if (snapshot.position() > 0) {
+            onBatch(snapshot.journalId(), snapshot.position(), snapshot.fingerprint());
+        }
+    }
+
+    /**
+     * Checks that a committed batch continues the history that this member has.
+     *
+     * @param batchJournalId the leader's journal
+     * @param previousPosition the position of the record before the batch
+     * @param previousFingerprint that record's fingerprint
+     * @throws UnfitMemberException if this member has another journal
+     * @throws DivergedJournalException if it has another history of that journal
+     */
+    public void onBatch(final long batchJournalId, final long previousPosition, final int previousFingerprint) {
+        if (batchJournalId != journalId) {
+            throw new UnfitMemberException("this member's journal is not the cluster's: journalId="
+                    + Long.toHexString(journalId) + " journalIdOfCluster=" + Long.toHexString(batchJournalId)
+                    + "; move the member's directory away, so that it copies the cluster's journal");
+        }
+        if (loggedPosition != 0 && previousPosition != loggedPosition) {
+            throw new DivergedJournalException(
+                    "applied=" + loggedPosition + ", but the log continues after position=" + previousPosition);
+        }
+        if (previousPosition > position) {
+            throw new DivergedJournalException(
+                    "positionLast=" + position + ", but the log continues after position=" + previousPosition);
+        }
+        onLogged(previousPosition, previousFingerprint);
+    }
+
+    /**
+     * Applies the next record of a committed batch.
+     *
+     * @param record borrowed; its checksum is its fingerprint
+     */
+    public void onRecord(final RecordView record) {
+        if (!record.isIntact() || record.position() != loggedPosition + 1) {
+            throw new IllegalStateException("the log holds an invalid record: position=" + record.position()
+                    + " expected=" + (loggedPosition + 1) + " defect=" + record.defect());
+        }
+        if (record.position() > position) {
+            apply(record);
+            position = record.position();
+            fingerprint = record.crc();
+        }
+        onLogged(record.position(), record.crc());
+    }
+
+    /**
+     * Checks that this member may lead. A new leader has applied the whole log, so its journal must end there.
+     *
+     * @throws DivergedJournalException if the journal has records that the log lacks
+     */
+    public void checkMayLead() {
+        if (loggedPosition != 0 && loggedPosition != position) {
+            throw new DivergedJournalException(
+                    "positionLast=" + position + ", but the log ends at position=" + loggedPosition);
+        }
+    }
+
+    /** {@return the last record of the journal} */
+    public LogPoint end() {
+        return new LogPoint(journalId, position, fingerprint);
+    }
+
+    /** {@return the last record that the log has delivered, which is the same on all members at one log position} */
+    public LogPoint logged() {
+        return loggedPosition == 0 ? LogPoint.NONE : new LogPoint(journalId, loggedPosition, loggedFingerprint);
+    }
+
+    /** {@return the position of the journal's last record} */
+    public long position() {
+        return position;
+    }
+
+    /** {@return the generation of the journal} */
+    public long generation() {
+        return journal.generation();
+    }
+
+    /** {@return the fences as of the journal's last record} */
+    public OffHeapFenceTable fences() {
+        return fences;
+    }
+
+    private void onLogged(final long recordPosition, final int recordFingerprint) {
+        if (recordPosition == position && recordFingerprint != fingerprint) {
+            throw new DivergedJournalException("they have different records at position=" + position);
+        }
+        loggedPosition = recordPosition;
+        loggedFingerprint = recordFingerprint;
+    }
+
+    private void apply(final RecordView record) {
+        switch (record.kind()) {
+            case WRITE_ACCEPTED -> {
+                stored.set(journal.generation(), record.position(), journal.append(record));
+                fences.accepted(record.handle(), record.token(), record.sequence(), record.payloadCrc(), stored);
+            }
+            case FENCE_RAISED -> {
+                raise(record);
+                journal.append(record);
+            }
+            case REQUEST_REFUSED -> journal.append(record);
+            default -> throw new IllegalStateException("the log holds an unexpected record: kind=" + record.kind());
+        }
+    }
+
+    private void raise(final RecordView record) {
+        fence.name(record.bytes(), 0, record.bytes().capacity());
+        fence.grant(record.token(), record.clientId(), record.seal());
+        if (record.seal() != 0 && !hasKey) {
+            throw new UnfitMemberException(
+                    "the cluster verifies seals, but this member has no key; set seal.key.file as on the others");
+        }
+        if (fences.checkOpen(fence, true, true) == Verdict.TABLE_FULL) {
+            throw new UnfitMemberException("the cluster's fences do not fit in this member's table: resourcesMax="
+                    + fences.capacity() + " nameBytesMax=" + fences.nameBytesMax()
+                    + "; set fences.capacity and fences.names.length as on the others");
+        }
+        final int handle = fences.raise(fence);
+        if (handle != record.handle()) {
+            throw new IllegalStateException(
+                    "the log assigns a different handle: handle=" + record.handle() + " expected=" + handle);
+        }
+    }
+}

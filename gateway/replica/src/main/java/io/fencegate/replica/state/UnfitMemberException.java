@@ -1,0 +1,15 @@
+package io.fencegate.replica.state;
+
+/** Thrown when a member's settings or directory do not fit its cluster. The message names the remedy. */
+public final class UnfitMemberException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Creates the exception.
+     *
+     * @param message what differs, and what the operator should do
+     */
+    public UnfitMemberException(final String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,13 @@
+package io.fencegate.replica.transfer;
+
+/** An open journal that peers may copy while it is being written. Any thread. */
+public interface Donor {
+    /** {@return the position of the last record} */
+    long position();
+
+    /** {@return the generation of the last record} */
+    long generation();
+
+    /** {@return the locator of the last complete record} */
+    long lastLocator();
+}

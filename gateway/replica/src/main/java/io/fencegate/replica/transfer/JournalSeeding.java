@@ -1,0 +1,231 @@
+package io.fencegate.replica.transfer;
+
+import io.fencegate.journal.recovery.FenceState;
+import java.util.function.Supplier;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalReport;
+import io.fencegate.journal.JournalRole;
+import io.fencegate.journal.JournalVerifier;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.replica.state.UnfitMemberException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+/**
+ * Gives a member a journal that reaches its snapshot: its own, or else a verified copy of a peer's. In a new cluster,
+ * member 0 creates the journal and the others copy it.
+ *
+ * <p>The service thread, before the member votes. Another thread may close it.
+ */
+public final class JournalSeeding implements AutoCloseable {
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final JournalConfig config;
+    private final MemberJournalFiles files;
+    private final Peers peers;
+    private final Floor floor;
+    private final Consumer<String> progress;
+    private volatile JournalReceiver receiver;
+    private volatile boolean isClosed;
+    private String reported = "";
+    private int failures;
+
+    /**
+     * The members of a cluster.
+     *
+     * @param clusterId identifies the cluster
+     * @param memberId this member
+     * @param addresses of all members' {@link JournalServer}s, by member ID
+     */
+    public record Peers(long clusterId, int memberId, List<InetSocketAddress> addresses) {}
+
+    /** What a peer reported: a position, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
+    private record Offer(int memberId, long position) {}
+
+    /**
+     * Prepares; opens nothing.
+     *
+     * @param config of the member's journal
+     * @param peers the cluster
+     * @param floor the token floor of a new journal, or {@link Floor#UNTOLD} if none may be created
+     * @param progress receives one-line notices
+     */
+    public JournalSeeding(
+            final JournalConfig config, final Peers peers, final Floor floor, final Consumer<String> progress) {
+        this.config = config;
+        this.peers = peers;
+        this.floor = floor;
+        this.progress = progress;
+        files = new MemberJournalFiles(config.directory());
+    }
+
+    /**
+     * Opens the journal, and waits for a peer's copy if necessary.
+     *
+     * @param positionMin that the journal must reach
+     * @param handlers supplies one for each journal that is opened; the last one counts
+     * @return the journal
+     * @throws UnfitMemberException if the directory holds something else, or a new journal lacks its floor
+     * @throws CancellationException if this is closed meanwhile
+     */
+    public Journal open(final long positionMin, final Supplier<RecoveryHandler> handlers) {
+        while (!isClosed) {
+            if (!files.hasJournal()) {
+                obtain(positionMin);
+                continue;
+            }
+            requireOwn();
+            try {
+                final Journal journal = Journal.resume(config, handlers.get());
+                if (journal.position() >= positionMin) {
+                    return journal;
+                }
+                journal.close();
+                report("has a journal that ends before its snapshot: positionLast=" + journal.position());
+                files.demote();
+            } catch (final JournalCorruptException | JournalForeignException damaged) {
+                report("has a damaged journal, which is moved to " + files.damaged() + ": " + damaged.getMessage());
+                files.setAside();
+            }
+        }
+        throw new CancellationException("the member is closing");
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        CloseHelper.quietClose(receiver);
+    }
+
+    private void requireOwn() {
+        final JournalRole role = JournalRole.of(files.journal());
+        if (role.equals(JournalRole.IMPORTED)) {
+            ownRole().store(files.journal());
+        } else if (!role.equals(ownRole())) {
+            throw new UnfitMemberException("the journal does not belong to this cluster: directory=" + files.journal()
+                    + "; move it away so that this member copies the cluster's journal, or start a new cluster from"
+                    + " it with: fencegate journal import");
+        }
+    }
+
+    private JournalRole ownRole() {
+        return JournalRole.memberOf(peers.clusterId());
+    }
+
+    private void obtain(final long positionMin) {
+        final List<Offer> offers = askPeers();
+        final List<Offer> donors = offers.stream()
+                .filter(offer -> offer.position() >= Math.max(1, positionMin))
+                .sorted(Comparator.comparingLong(Offer::position).reversed())
+                .toList();
+        final boolean isNew = positionMin == 0
+                && offers.stream().allMatch(offer -> offer.position() == Transfer.NO_JOURNAL)
+                && !files.hasEverHadJournal();
+        if (!donors.isEmpty()) {
+            // After a failure try another one: this one's older segments may be damaged.
+            copyFrom(donors.get(failures % donors.size()).memberId());
+        } else if (isNew && peers.memberId() == 0) {
+            create();
+        } else {
+            report(
+                    isNew
+                            ? "is waiting for member 0 to create the journal"
+                            : "has no journal and is waiting for a member to copy it from");
+            LockSupport.parkNanos(RETRY_NS);
+        }
+    }
+
+    private List<Offer> askPeers() {
+        final List<Offer> offers = new ArrayList<>();
+        for (int member = 0; member < peers.addresses().size(); member++) {
+            if (member != peers.memberId()) {
+                try (JournalReceiver peer = newReceiver()) {
+                    offers.add(new Offer(member, peer.connect(peers.addresses().get(member), peers.clusterId())));
+                } catch (final IOException unreachable) {
+                    offers.add(new Offer(member, Transfer.UNAVAILABLE));
+                }
+            }
+        }
+        return offers;
+    }
+
+    private void copyFrom(final int member) {
+        report("is copying the journal from member " + member);
+        try (JournalReceiver peer = newReceiver()) {
+            peer.connect(peers.addresses().get(member), peers.clusterId());
+            new JournalDirectory(files.copy()).make();
+            peer.copyTo(files.copy());
+            final JournalReport copy = JournalVerifier.verifyCopy(files.copy());
+            if (copy.violation() != null) {
+                throw copy.violation();
+            }
+            files.install(files.copy(), ownRole());
+            report("has copied and verified the journal: positionLast=" + copy.positionLast());
+        } catch (final IOException | JournalCorruptException | JournalForeignException e) {
+            failures++;
+            if (!isClosed) {
+                report("could not copy the journal from member " + member + ", and will try again: " + e);
+                LockSupport.parkNanos(RETRY_AFTER_FAILURE_NS);
+            }
+        }
+    }
+
+    /** In a directory of its own, so that an interrupted first start leaves no sign of a history. */
+    private void create() {
+        final Path draft = JournalDirectory.fresh(files.journal());
+        IoUtil.delete(draft.toFile(), false);
+        if (!floor.isTold()) {
+            throw new UnfitMemberException("no member has a journal, so fences may have been lost. If this cluster is"
+                    + " new, start member 0 once with --floor 0. Otherwise use --floor TOKEN with a newly issued"
+                    + " token, or import a journal");
+        }
+        final JournalConfig small = new JournalConfig(draft, 1 << 20, 0, config.fenceLogReserveLength());
+        Journal.open(small, floor, new NothingToRecover()).close();
+        files.install(draft, ownRole());
+    }
+
+    private JournalReceiver newReceiver() throws IOException {
+        final JournalReceiver created = new JournalReceiver();
+        receiver = created;
+        if (isClosed) {
+            created.close();
+        }
+        return created;
+    }
+
+    private void report(final String notice) {
+        if (!notice.equals(reported)) {
+            reported = notice;
+            progress.accept(notice);
+        }
+    }
+
+    /** The handler for a journal that is being created. */
+    private static final class NothingToRecover implements RecoveryHandler {
+        @Override
+        public void onRecovering() {
+            throw new IllegalStateException("a new journal has nothing to recover");
+        }
+
+        @Override
+        public void onResource(final FenceState resource) {
+            onRecovering();
+        }
+    }
+}

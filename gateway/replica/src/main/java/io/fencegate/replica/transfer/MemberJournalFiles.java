@@ -1,0 +1,84 @@
+package io.fencegate.replica.transfer;
+
+import io.fencegate.journal.JournalRole;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/**
+ * Where a member keeps its journal, and the steps that replace it. Each step is one rename, so an incomplete copy is
+ * never taken for the journal.
+ *
+ * <pre>
+ *   journal/           the journal
+ *   journal.copy/      a copy in progress
+ *   journal.damaged/   the last journal that was given up, for inspection; it may be deleted
+ * </pre>
+ *
+ * @param journal the journal directory
+ */
+public record MemberJournalFiles(Path journal) {
+    /** {@return the directory of a copy in progress} */
+    public Path copy() {
+        return journal.resolveSibling(journal.getFileName() + ".copy");
+    }
+
+    /** {@return the directory of the last journal that was given up} */
+    public Path damaged() {
+        return journal.resolveSibling(journal.getFileName() + ".damaged");
+    }
+
+    /** {@return whether the journal directory exists and is not empty} */
+    public boolean hasJournal() {
+        if (Files.notExists(journal)) {
+            return false;
+        }
+        try (Stream<Path> entries = Files.list(journal)) {
+            return entries.findAny().isPresent();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read the journal directory: directory=" + journal, e);
+        }
+    }
+
+    /**
+     * Makes a complete directory the journal.
+     *
+     * @param complete a sibling of the journal directory
+     * @param role to store in it first
+     */
+    public void install(final Path complete, final JournalRole role) {
+        role.store(complete);
+        move(complete, journal);
+    }
+
+    /** Gives up a damaged journal, in place of the one given up before. */
+    public void setAside() {
+        IoUtil.delete(damaged().toFile(), false);
+        move(journal, damaged());
+    }
+
+    /** Turns a journal that is only behind into a copy in progress, so that equal files need not be sent. */
+    void demote() {
+        IoUtil.delete(copy().toFile(), false);
+        move(journal, copy());
+    }
+
+    /** Whether there are signs that the cluster already has a history. Checked so that no rename hides them. */
+    boolean hasEverHadJournal() {
+        return Files.exists(copy()) || hasJournal() || Files.exists(damaged()) || Files.exists(copy());
+    }
+
+    private static void move(final Path from, final Path to) {
+        try {
+            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            JournalDirectory.sync(to.getParent());
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot rename a journal directory: from=" + from + " to=" + to, e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.fencegate.replica.transfer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * The protocol for copying a journal, in the encoding of {@link java.io.DataOutput}.
+ *
+ * <pre>
+ *   receiver   MAGIC, clusterId
+ *   donor      the position of its last record, NO_JOURNAL or UNAVAILABLE
+ *   receiver   true, or it closes
+ *   for each file:
+ *     donor      name, length
+ *     receiver   the CRC-32C of its file of that name and length, or NO_FILE
+ *     donor      false if that is its own file's; else true, and chunks of (length, bytes) until a length of 0
+ *   donor      an empty name
+ * </pre>
+ */
+final class Transfer {
+    static final int MAGIC = 0x4647_0401;
+    static final long NO_JOURNAL = 0;
+    static final long UNAVAILABLE = -1;
+    static final long NO_FILE = -1;
+    static final int CHUNK_LENGTH = 256 << 10;
+
+    /** The peer may be computing the checksum of a whole segment. */
+    static final int READ_TIMEOUT_MS = 30_000;
+
+    /** The files that are copied, relative to the journal. No such name leads out of it. */
+    static final Pattern FILE_NAME = Pattern.compile("writer\\.origin|(checkpoint|trimmed)-\\d+|fence-\\d+\\.log"
+            + "|gen-\\d+/seg-\\d+/(metadata\\.cq4t|20000101F\\.cq4)");
+
+    private Transfer() {}
+
+    static long checksum(final Path file, final long length) throws IOException {
+        final CRC32C crc = new CRC32C();
+        final byte[] chunk = new byte[CHUNK_LENGTH];
+        try (InputStream in = Files.newInputStream(file)) {
+            long left = length;
+            int count;
+            while ((count = in.readNBytes(chunk, 0, (int) Math.min(left, chunk.length))) > 0) {
+                crc.update(chunk, 0, count);
+                left -= count;
+            }
+        }
+        return crc.getValue();
+    }
+}

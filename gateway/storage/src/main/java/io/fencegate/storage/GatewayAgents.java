@@ -1,0 +1,250 @@
+package io.fencegate.storage;
+
+import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.login.Credentials;
+import io.fencegate.journal.Journal;
+import io.fencegate.storage.admission.AdmissionAgent;
+import io.fencegate.storage.admission.ConductorErrors;
+import io.fencegate.storage.admission.Logins;
+import io.fencegate.storage.durability.AppendedPosition;
+import io.fencegate.storage.durability.CheckpointAgent;
+import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.durability.SealingAgent;
+import io.fencegate.storage.durability.SegmentAgent;
+import io.fencegate.storage.durability.SyncAgent;
+import io.fencegate.storage.line.Errands;
+import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.line.LineAgent;
+import io.fencegate.storage.replay.ReplayAgent;
+import io.fencegate.storage.replay.ReplayBounds;
+import io.fencegate.storage.replay.ReplaySource;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SleepingIdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/**
+ * Internal: the agents around an event loop, for a single gateway and for a member of a replicated one. They admit
+ * clients, maintain the journal, reload keys and serve replays. The owner runs the event loop and opens the journal.
+ *
+ * <p>Started and closed by one thread at a time.
+ */
+public final class GatewayAgents implements AutoCloseable {
+    /** The pause between polls while waiting for the media driver's response. */
+    private static final long AWAIT_NS = 1_000L;
+
+    /** How long a checkpoint that is being written may still take when the gateway is closed. */
+    private static final int CHECKPOINT_END_MS = 1000;
+
+    private final NanoClock clock = SystemNanoClock.INSTANCE;
+    private final List<AutoCloseable> backgroundRunners = new ArrayList<>();
+    private final Handover replays = new Handover(ReplayAgent.CHANNELS_MAX);
+    private final Errands errands = new Errands();
+    private final GatewayConfig config;
+    private final FailStop failStop;
+    private final Runnable onBackgroundResponse;
+    private final Scheduler scheduler;
+    private final List<SealKey> keys;
+    private final Sealer sealer;
+    private Aeron aeron;
+    private GatewayCounters counters;
+    private AdmissionAgent admission;
+    private AgentRunner admissionRunner;
+    private LineAgent line;
+    private volatile GatewayErrors errors;
+
+    /**
+     * Reads the seal keys; starts nothing.
+     *
+     * @param config the gateway's configuration
+     * @param failStop called when an agent fails
+     * @param onBackgroundResponse called when an agent beside the event loop has given the media driver work
+     */
+    public GatewayAgents(final GatewayConfig config, final FailStop failStop, final Runnable onBackgroundResponse) {
+        this.config = config;
+        this.failStop = failStop;
+        this.onBackgroundResponse = onBackgroundResponse;
+        scheduler = new Scheduler(config.threading(), this::onFailure);
+        keys = config.keys().read();
+        sealer = Sealer.of(keys);
+    }
+
+    /** Connects to the media driver and creates the event loop's agent. Clients cannot connect yet. */
+    public void connect() {
+        aeron = GatewayAeron.connect(new Aeron.Context()
+                .aeronDirectoryName(config.aeronDirectory())
+                .useConductorAgentInvoker(true)
+                .preTouchMappedMemory(config.endpoints().areLogsTouched())
+                .awaitingIdleStrategy(new SleepingIdleStrategy(AWAIT_NS))
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .errorHandler(new ConductorErrors()));
+        counters = new GatewayCounters(aeron);
+        final Handover handover = new Handover(AdmissionAgent.channelsMax(config.sessions()));
+        final Logins logins = new Logins(config.credentials(), counters);
+        admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
+        final IdleStrategy idle = config.threading().isWoken()
+                ? WakeIdleStrategy.timerOnly()
+                : config.threading().admission().get();
+        admissionRunner = scheduler.run(admission, wakingDriver(idle));
+        line = new LineAgent(config.sessions(), handover, errands, counters, clock, SystemEpochClock.INSTANCE);
+    }
+
+    /** Opens the endpoints, and returns once clients can connect. */
+    public void listen() {
+        try {
+            admission.listen().get();
+        } catch (final ExecutionException refused) {
+            LangUtil.rethrowUnchecked(refused.getCause());
+        } catch (final InterruptedException cause) {
+            throw new IllegalStateException(
+                    "interrupted while waiting for the gateway to listen: endpoints=" + config.endpoints(), cause);
+        }
+    }
+
+    /**
+     * Starts the agents that need the journal.
+     *
+     * @param journal open for appends
+     * @param appended the position to sync, at {@link Durability#DISK}
+     * @param bounds how much may be replayed
+     */
+    public void startBackground(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
+        errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
+        startOnDisk(journal, appended);
+        startKeys();
+        final ReplaySource source =
+                new ReplaySource(journal, config.journal().directory(), bounds, errors, clock.nanoTime());
+        final ReplayAgent agent = new ReplayAgent(source, replays, errands, counters, clock);
+        runOnDemand(
+                agent,
+                agent::hasWork,
+                wakingDriver(config.threading().admission().get()));
+    }
+
+    /**
+     * Runs a further agent that sleeps between its duty cycles, until {@link #stopBackground()}.
+     *
+     * @param agent to run on its own thread
+     * @param sleepMs between duty cycles
+     */
+    public void runPeriodically(final Agent agent, final long sleepMs) {
+        backgroundRunners.add(scheduler.run(agent, new SleepingMillisIdleStrategy(sleepMs)));
+    }
+
+    /**
+     * Prepares for an event loop on a thread that the caller owns.
+     *
+     * @param wakeEventLoop called after an agent has done work that the event loop may wait for
+     * @return the part of its duty cycle that wakes the agents that have work
+     */
+    public Agent waker(final Runnable wakeEventLoop) {
+        return scheduler.waker(wakeEventLoop);
+    }
+
+    /** {@return the event loop's agent, once connected} */
+    public LineAgent line() {
+        return line;
+    }
+
+    /** {@return the counters, once connected} */
+    public GatewayCounters counters() {
+        return counters;
+    }
+
+    /** {@return what the replay agent and the event loop ask of each other} */
+    public Errands errands() {
+        return errands;
+    }
+
+    /** {@return the event loop's sealer, whose keys are reloaded} */
+    public Sealer sealer() {
+        return sealer;
+    }
+
+    /** Stops the agents that use the journal. */
+    public void stopBackground() {
+        CloseHelper.closeAll(backgroundRunners);
+        backgroundRunners.clear();
+    }
+
+    /** Stops all agents and disconnects from the media driver. Call it after the event loop has stopped. */
+    @Override
+    public void close() {
+        CloseHelper.closeAll(this::stopBackground, admissionRunner, aeron, errors);
+    }
+
+    AgentRunner runLine(final EventLoop eventLoop) {
+        return scheduler.runLine(eventLoop, eventLoop.idleStrategy(), eventLoop::onBackgroundWork);
+    }
+
+    private void startKeys() {
+        final Credentials credentials = config.credentials();
+        if (sealer.hasKey() || !credentials.book().isEmpty()) {
+            runPeriodically(
+                    new KeyAgent(config.keys(), keys, sealer, credentials, counters::countKeyFailure, errors, clock),
+                    KeyAgent.IDLE_MS);
+        }
+    }
+
+    private void startOnDisk(final Journal journal, final AppendedPosition appended) {
+        startSync(SyncAgent.ofFences(journal.fenceLog()));
+        if (config.durability() == Durability.DISK) {
+            startSync(SyncAgent.ofRecords(journal, appended, counters::countSync));
+        }
+        final SegmentAgent segments = new SegmentAgent(journal, counters, clock);
+        runOnDemand(segments, segments::hasWork, new SleepingMillisIdleStrategy(SegmentAgent.IDLE_MS));
+        runOnDemand(
+                new SealingAgent(journal), journal::isSealDue, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
+        final AgentRunner checkpoints = scheduler.run(
+                new CheckpointAgent(journal, config.journal(), counters::countMissedCheckpoint, errors, clock),
+                new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS));
+        // A checkpoint of millions of resources takes long. An interrupt closes its files and ends it.
+        backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_END_MS, interrupted -> {}));
+    }
+
+    private void startSync(final SyncAgent sync) {
+        runOnDemand(sync, sync::hasWork, config.threading().sync().get());
+    }
+
+    private void runOnDemand(final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle) {
+        backgroundRunners.add(scheduler.runOnDemand(agent, hasWork, idle));
+    }
+
+    private IdleStrategy wakingDriver(final IdleStrategy idle) {
+        return new WorkCountIdleStrategy(workCount -> {
+            if (workCount > 0) {
+                onBackgroundResponse.run();
+            }
+            idle.idle(workCount);
+        });
+    }
+
+    private void onFailure(final String agent, final Throwable cause) {
+        final GatewayErrors log = errors;
+        try {
+            if (log != null) {
+                log.onFatal(cause);
+            }
+        } finally {
+            // Also when recording failed, as it does without memory.
+            failStop.onFailure(agent, cause);
+        }
+    }
+}

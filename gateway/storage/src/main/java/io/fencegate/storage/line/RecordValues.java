@@ -1,0 +1,61 @@
+package io.fencegate.storage.line;
+
+import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.journal.RaisedFence;
+import io.fencegate.journal.Refusal;
+import io.fencegate.storage.flow.RefusedRequest;
+import io.fencegate.storage.session.SessionIdentity;
+import org.agrona.DirectBuffer;
+
+/**
+ * Converts the fencing rules' decisions to the values of journal records. A result is valid until the next call.
+ *
+ * <p>One thread; does not allocate.
+ */
+public final class RecordValues {
+    private final RaisedFence fence = new RaisedFence();
+    private final Refusal refusal = new Refusal();
+
+    /**
+     * Describes a raised fence without a label or principal.
+     *
+     * @param handle of the resource
+     * @param open that raised the fence
+     * @return the record's values
+     */
+    public RaisedFence of(final int handle, final OpenRequest open) {
+        return fence.grant(handle, open.token(), open.clientId(), open.seal())
+                .name(open.nameBuffer(), open.nameOffset(), open.nameLength());
+    }
+
+    /**
+     * Describes a raised fence.
+     *
+     * @param handle of the resource
+     * @param open that raised the fence
+     * @param identity of the session that sent the open
+     * @return the record's values
+     */
+    public RaisedFence of(final int handle, final OpenRequest open, final SessionIdentity identity) {
+        return of(handle, open).identity(identity.label(), identity.principal());
+    }
+
+    /**
+     * Describes a refusal.
+     *
+     * @param refused the request
+     * @return the record's values
+     */
+    public Refusal of(final RefusedRequest refused) {
+        refusal.request(refused.verdict().code(), refused.token(), refused.sequence(), refused.clientId())
+                .identity(refused.identity().label(), refused.identity().principal());
+        if (refused.handle() == FenceTable.NO_HANDLE) {
+            final DirectBuffer name = refused.name();
+            refusal.name(name, 0, name.capacity());
+        } else {
+            refusal.resource(refused.handle(), refused.fenceToken());
+        }
+        return refusal.omitted(refused.omitted());
+    }
+}

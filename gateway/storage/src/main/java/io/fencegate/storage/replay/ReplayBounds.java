@@ -1,0 +1,27 @@
+package io.fencegate.storage.replay;
+
+import io.fencegate.journal.Journal;
+import io.fencegate.storage.durability.Durability;
+
+/** How much of a journal may be replayed to clients. Called by the replay agent's thread. */
+@FunctionalInterface
+public interface ReplayBounds {
+    /**
+     * Returns the bounds of a single gateway.
+     *
+     * @param journal that is being written
+     * @param durability the level at which records must be durable
+     * @return the bounds
+     */
+    static ReplayBounds of(final Journal journal, final Durability durability) {
+        return durability == Durability.DISK ? journal::syncedPosition : journal::position;
+    }
+
+    /** {@return the last position that may be sent} */
+    long durablePosition();
+
+    /** {@return false on a member that does not lead, where replays end with {@code RECOVERING}} */
+    default boolean isServing() {
+        return true;
+    }
+}

@@ -1,0 +1,100 @@
+package io.fencegate.journal;
+
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
+
+/**
+ * Internal: who may append to a journal, stored as one line in its file {@code writer.role}. It keeps a single gateway
+ * and a cluster from serving the same history at once.
+ *
+ * <p>Immutable.
+ *
+ * @param text the line, or empty without the file
+ */
+public record JournalRole(String text) {
+    /** A single gateway's journal. */
+    public static final JournalRole SINGLE = new JournalRole("");
+
+    /** A journal that a cluster has taken over. It can be read, but never serves again. */
+    public static final JournalRole RETIRED = new JournalRole("retired");
+
+    /** The first journal of a cluster that has not started yet. */
+    public static final JournalRole IMPORTED = new JournalRole("imported");
+
+    private static final String FILE_NAME = "writer.role";
+
+    /**
+     * Returns the role of a member's journal.
+     *
+     * @param clusterId identifies the member's cluster
+     * @return the role
+     */
+    public static JournalRole memberOf(final long clusterId) {
+        return new JournalRole("member " + HexFormat.of().toHexDigits(clusterId));
+    }
+
+    /**
+     * Reads a journal's role.
+     *
+     * @param directory the journal directory
+     * @return the role, which is {@link #SINGLE} if none is stored
+     */
+    public static JournalRole of(final Path directory) {
+        final Path file = directory.resolve(FILE_NAME);
+        try {
+            final String line =
+                    Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+            return new JournalRole(line.matches("[ -~]{1,40}") ? line : "unreadable");
+        } catch (final NoSuchFileException none) {
+            return SINGLE;
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read the journal's role: file=" + file, e);
+        }
+    }
+
+    /**
+     * Stores this role atomically and durably.
+     *
+     * @param directory the journal directory
+     */
+    public void store(final Path directory) {
+        final Path file = directory.resolve(FILE_NAME);
+        try {
+            if (equals(SINGLE)) {
+                Files.deleteIfExists(file);
+            } else {
+                final Path draft = Files.writeString(JournalDirectory.fresh(file), text + '\n');
+                try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                    channel.force(true);
+                }
+                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            }
+            JournalDirectory.sync(directory);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write the journal's role: file=" + file, e);
+        }
+    }
+
+    /** Throws unless a single gateway may start a generation in the directory. */
+    static void requireSingle(final Path directory) {
+        final JournalRole role = of(directory);
+        if (role.equals(RETIRED)) {
+            throw new JournalForeignException(
+                    directory.toString(), "it was imported into a replicated gateway, which now has the newer fences");
+        }
+        if (!role.equals(SINGLE)) {
+            throw new JournalForeignException(
+                    directory.toString(), "it belongs to a replicated gateway; start it with gateway --node");
+        }
+    }
+}
