@@ -77,6 +77,12 @@ final class Scheduler {
         }));
     }
 
+    /** For an event loop on another owner's thread: returns the agent that its duty cycle has to run. */
+    Agent waker(final Runnable wake) {
+        wakeLine = wake;
+        return waker;
+    }
+
     private AgentRunner start(final Agent agent, final IdleStrategy idle) {
         final AgentRunner runner =
                 new AgentRunner(idle, cause -> onError(agent, cause), null, new FailStopAgent(agent, failStop));

@@ -187,11 +187,15 @@ public final class LineDuty {
         final Session session = caller.session();
         final int recordsMax = law.recordsMax();
         final boolean isAllRead = session.isRead() && recordsMax > 0;
+        final int pending = session.answers().size();
         int fragments = 0;
         if (isAllRead) {
             fragments = caller.poll(Math.min(FRAGMENTS_PER_TURN, recordsMax), Intake.ALL);
         } else if (session.isRead()) {
             fragments = caller.poll(1, law.hasRoomForFence() ? Intake.NO_WRITE : Intake.NO_RECORD);
+        }
+        if (session.answers().size() > pending) {
+            law.onRequests(session, session.answers().size() - pending);
         }
         // Whoever is not read cannot be silent.
         if (fragments > 0 || !isAllRead) {
@@ -255,8 +259,17 @@ public final class LineDuty {
 
     /** The gateway closes: every session ends. */
     public void close() {
+        endSessions(SessionEnd.GATEWAY_CLOSED);
+    }
+
+    /**
+     * Ends every session, without sending its pending responses.
+     *
+     * @param reason why
+     */
+    public void endSessions(final SessionEnd reason) {
         while (callers.size() > 0) {
-            end(callers.size() - 1, SessionEnd.GATEWAY_CLOSED);
+            end(callers.size() - 1, reason);
         }
     }
 

@@ -17,6 +17,16 @@ public interface LineLaw {
     /** Takes requests. @return never another one */
     RequestHandler requests();
 
+    /**
+     * Reports that requests of a session were just decided.
+     *
+     * @param session that sent them
+     * @param responseCount how many responses were queued for them, from 1
+     */
+    default void onRequests(final Session session, final int responseCount) {
+        // Only a replicated gateway holds responses back for more than what they report.
+    }
+
     /** How many requests may be read now of those that need a record. @return count from 0 */
     int recordsMax();
 

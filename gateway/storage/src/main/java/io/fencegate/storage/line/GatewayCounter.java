@@ -6,7 +6,7 @@ import java.util.List;
 /** What a gateway counts in the counters file of its media driver, and how others find it there. Any thread. */
 public enum GatewayCounter {
     /** Code of the {@link LineState}. */
-    STATE(5100, "state", false, "1 recovering, 2 serving, 3 closed"),
+    STATE(5100, "state", false, "1 recovering, 2 serving, 3 closed, 4 standing by"),
 
     /** Sessions, welcomed or not. */
     SESSIONS(5101, "sessions", false, "open sessions, including those still connecting"),
@@ -67,7 +67,8 @@ public enum GatewayCounter {
             Verdict.NO_RECORD,
             Verdict.TRIMMED,
             Verdict.CORRUPT_PAYLOAD,
-            Verdict.OVERLOADED),
+            Verdict.OVERLOADED,
+            Verdict.RECOVERING),
 
     /** Sessions that may be welcomed at a time. */
     SESSIONS_MAX(5118, "sessionsMax", false, "limit on established sessions"),

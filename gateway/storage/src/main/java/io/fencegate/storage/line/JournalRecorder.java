@@ -1,19 +1,15 @@
 package io.fencegate.storage.line;
 
-import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalAppender;
-import io.fencegate.journal.RaisedFence;
-import io.fencegate.journal.Refusal;
 import io.fencegate.journal.fencelog.FenceLog;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.SyncProgress;
 import io.fencegate.storage.session.SessionIdentity;
-import org.agrona.DirectBuffer;
 
 /** The journal, as the law appends to it and waits for it. The line's thread; does not allocate. */
 final class JournalRecorder implements Recorder, SyncProgress {
@@ -21,8 +17,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
     private final JournalAppender appender;
     private final FenceLog fenceLog;
     private final AppendedPosition appended;
-    private final RaisedFence fence = new RaisedFence();
-    private final Refusal refusal = new Refusal();
+    private final RecordValues values = new RecordValues();
 
     JournalRecorder(final Journal journal, final AppendedPosition appended) {
         this.journal = journal;
@@ -80,17 +75,12 @@ final class JournalRecorder implements Recorder, SyncProgress {
 
     @Override
     public void appendFenceRaised(final int handle, final OpenRequest open) {
-        appender.appendFenceRaised(fenceOf(handle, open));
+        appender.appendFenceRaised(values.of(handle, open));
     }
 
     @Override
     public void appendFenceRaised(final int handle, final OpenRequest open, final SessionIdentity identity) {
-        appender.appendFenceRaised(fenceOf(handle, open).identity(identity.label(), identity.principal()));
-    }
-
-    private RaisedFence fenceOf(final int handle, final OpenRequest open) {
-        return fence.grant(handle, open.token(), open.clientId(), open.seal())
-                .name(open.nameBuffer(), open.nameOffset(), open.nameLength());
+        appender.appendFenceRaised(values.of(handle, open, identity));
     }
 
     @Override
@@ -112,15 +102,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
 
     @Override
     public void appendRefused(final RefusedRequest refused) {
-        refusal.request(refused.verdict().code(), refused.token(), refused.sequence(), refused.clientId())
-                .identity(refused.identity().label(), refused.identity().principal());
-        if (refused.handle() == FenceTable.NO_HANDLE) {
-            final DirectBuffer name = refused.name();
-            refusal.name(name, 0, name.capacity());
-        } else {
-            refusal.resource(refused.handle(), refused.fenceToken());
-        }
-        appender.appendRefused(refusal.omitted(refused.omitted()));
+        appender.appendRefused(values.of(refused));
     }
 
     @Override

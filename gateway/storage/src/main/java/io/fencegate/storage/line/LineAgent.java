@@ -1,13 +1,17 @@
 package io.fencegate.storage.line;
 
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.journal.Journal;
+import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.flow.LawParts;
 import io.fencegate.storage.flow.LineDuty;
 import io.fencegate.storage.flow.LineLaw;
 import io.fencegate.storage.flow.RecoveringLaw;
 import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.Agent;
@@ -89,6 +93,35 @@ public final class LineAgent implements Agent {
         served.setRelease(recovered);
     }
 
+    /**
+     * Creates the publisher of a serving event loop's responses.
+     *
+     * @param facts what a welcome reports
+     * @param journal holds the records that reads return
+     * @param fences know the last record of each resource in that journal
+     * @return the publisher, for the event loop's thread
+     */
+    public Outlet responses(final GatewayFacts facts, final RecordReader journal, final FenceTable fences) {
+        return new AnswerPublisher(way, facts, journal, errands.older(), fences);
+    }
+
+    /**
+     * Serves as the leader of a replicated gateway, until {@link #standBy()}. The event loop's thread.
+     *
+     * @param rules that decide requests from now on
+     */
+    public void lead(final LineLaw rules) {
+        duty.law(rules, nowNs + epochOffsetNs);
+        counters.state(LineState.SERVING);
+    }
+
+    /** Ends all sessions without their pending responses, and refuses new ones. The event loop's thread. */
+    public void standBy() {
+        duty.endSessions(SessionEnd.NOT_LEADER);
+        duty.law(new RecoveringLaw(new RefusalPublisher(way), counters), nowNs + epochOffsetNs);
+        counters.state(LineState.STANDBY);
+    }
+
     /** The gateway is to close: from now on no request is read, and those that were are answered. Any thread. */
     public void drain() {
         isDraining = true;
@@ -168,9 +201,7 @@ public final class LineAgent implements Agent {
                 recovered.fences(), recovered.sealer(), recorder, recorder, recovered.durability() == Durability.DISK);
         final GatewayFacts facts = new GatewayFacts(
                 journal.identity(), journal.generation(), recovered.payloadLengthMax(), limits.answersPendingMax());
-        final AnswerPublisher answers =
-                new AnswerPublisher(way, facts, journal.reader(), errands.older(), recovered.fences());
-        return new ServingLaw(parts, limits, answers, counters);
+        return new ServingLaw(parts, limits, responses(facts, journal.reader(), recovered.fences()), counters);
     }
 
     private int answerInquiry() {

@@ -7,7 +7,9 @@ public enum LineState {
     /** The gateway is serving requests. */
     SERVING(2),
     /** The event loop has stopped. */
-    CLOSED(3);
+    CLOSED(3),
+    /** A member of a replicated gateway that does not lead. Requests are refused with {@code RECOVERING}. */
+    STANDBY(4);
 
     private final int code;
 

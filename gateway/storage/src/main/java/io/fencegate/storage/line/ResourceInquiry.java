@@ -61,7 +61,7 @@ public final class ResourceInquiry {
      * @param positionLast of the journal's last record
      * @return work done
      */
-    int answer(final FenceTable fences, final long positionLast) {
+    public int answer(final FenceTable fences, final long positionLast) {
         if (state.getAcquire() != ASKED) {
             return 0;
         }
@@ -76,6 +76,11 @@ public final class ResourceInquiry {
         }
         state.setRelease(ANSWERED);
         return 1;
+    }
+
+    /** Whether a question awaits its answer. The event loop's thread. @return true until {@link #answer} */
+    public boolean isAsked() {
+        return state.getAcquire() == ASKED;
     }
 
     /** Whether the answer is there: only then may it be read. The replay agent's thread. @return true until {@link #done} */

@@ -97,6 +97,9 @@ final class ReplayClient implements AutoCloseable {
 
     /** Goes on as far as this turn goes. */
     int work(final long nowNs) {
+        if (!source.isServing()) {
+            end(Verdict.RECOVERING, 0);
+        }
         final int work = requests.poll(1);
         try {
             letGoOfRemoved(nowNs);

@@ -33,7 +33,7 @@ public final class ReplaySource implements AutoCloseable {
     private final Journal journal;
     private final Path directory;
     private final ErrorHandler errors;
-    private final boolean isDurableOnceSynced;
+    private final ReplayBounds bounds;
     private final StoredRecords stored;
     private long openedNs;
     private long tendedNs;
@@ -54,10 +54,28 @@ public final class ReplaySource implements AutoCloseable {
             final Durability durability,
             final ErrorHandler errors,
             final long nowNs) {
+        this(journal, directory, ReplayBounds.of(journal, durability), errors, nowNs);
+    }
+
+    /**
+     * Opens no file yet.
+     *
+     * @param journal that is being written
+     * @param directory of the journal
+     * @param bounds how much of it may be sent
+     * @param errors receives failures to read a record
+     * @param nowNs of a monotonic clock, in nanoseconds
+     */
+    public ReplaySource(
+            final Journal journal,
+            final Path directory,
+            final ReplayBounds bounds,
+            final ErrorHandler errors,
+            final long nowNs) {
         this.journal = journal;
         this.directory = directory;
         this.errors = errors;
-        isDurableOnceSynced = durability == Durability.DISK;
+        this.bounds = bounds;
         stored = journal.openStored();
         openedNs = nowNs - OPEN_INTERVAL_NS;
         tendedNs = nowNs;
@@ -65,7 +83,11 @@ public final class ReplaySource implements AutoCloseable {
 
     /** Up to where records may be told of. */
     long durablePosition() {
-        return isDurableOnceSynced ? journal.syncedPosition() : journal.position();
+        return bounds.durablePosition();
+    }
+
+    boolean isServing() {
+        return bounds.isServing();
     }
 
     /** Gives the disk the space back of records that were read and are removed now. */

@@ -166,6 +166,10 @@ public final class Answer {
         this.templateId = templateId;
     }
 
+    void holdUntil(final long fenceOffset) {
+        fenceOffsetNeeded = Math.max(fenceOffsetNeeded, fenceOffset);
+    }
+
     /**
      * Fills in the state that an OPENED tells of.
      *

@@ -68,6 +68,18 @@ public final class AnswerQueue {
     }
 
     /**
+     * Makes the newest responses also wait for an offset of the fence log.
+     *
+     * @param responseCount how many, at most {@link #size()}
+     * @param fenceOffset that must be synced before they are sent
+     */
+    public void holdNewest(final int responseCount, final long fenceOffset) {
+        for (int i = count - responseCount; i < count; i++) {
+            places[at(i)].holdUntil(fenceOffset);
+        }
+    }
+
+    /**
      * Lets answers go, the oldest first, until one is not ready or does not get through.
      *
      * @param session whose answers these are

@@ -19,5 +19,7 @@ public enum SessionEnd {
     /** Everything that a replay had to say was said. */
     REPLAYED,
     /** The gateway closes. */
-    GATEWAY_CLOSED
+    GATEWAY_CLOSED,
+    /** This member of a replicated gateway no longer leads. */
+    NOT_LEADER
 }
