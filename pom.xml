@@ -22,6 +22,7 @@
         <module>journal</module>
         <module>gateway/sequencer</module>
         <module>gateway/storage</module>
+        <module>gateway/replica</module>
         <module>gateway/client</module>
         <module>gateway/testkit</module>
         <module>gateway/app</module>
@@ -163,6 +164,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-storage</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-replica</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -36,6 +36,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-replica</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-client</artifactId>
         </dependency>
         <dependency>
@@ -336,6 +340,7 @@
                                         <include>io.fencegate:fencegate-journal</include>
                                         <include>io.fencegate:fencegate-sequencer</include>
                                         <include>io.fencegate:fencegate-storage</include>
+                                        <include>io.fencegate:fencegate-replica</include>
                                         <include>io.fencegate:fencegate-client</include>
                                         <include>io.fencegate:fencegate-tuning</include>
                                     </includes>

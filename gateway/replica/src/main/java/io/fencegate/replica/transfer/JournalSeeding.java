@@ -1,7 +1,5 @@
 package io.fencegate.replica.transfer;
 
-import io.fencegate.journal.recovery.FenceState;
-import java.util.function.Supplier;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
@@ -9,6 +7,7 @@ import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecoveryHandler;
@@ -23,6 +22,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 

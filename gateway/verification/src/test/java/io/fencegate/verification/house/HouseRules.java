@@ -31,12 +31,14 @@ final class HouseRules {
             Map.entry("journal", Set.of("codecs")),
             Map.entry("sequencer", Set.of("core", "codecs")),
             Map.entry("storage", Set.of("core", "journal", "codecs")),
+            Map.entry("replica", Set.of("core", "journal", "codecs", "storage")),
             Map.entry("client", Set.of("core.access", "core.grant", "core.login", "codecs")),
             Map.entry("testkit", Set.of("core", "codecs", "journal", "sequencer", "storage", "client")),
-            Map.entry("app", Set.of("core", "codecs", "journal", "sequencer", "storage", "client", "tuning")),
+            Map.entry(
+                    "app", Set.of("core", "codecs", "journal", "sequencer", "storage", "replica", "client", "tuning")),
             Map.entry(
                     "benchmarks",
-                    Set.of("core", "codecs", "journal", "sequencer", "storage", "client", "tuning", "app")),
+                    Set.of("core", "codecs", "journal", "sequencer", "storage", "replica", "client", "tuning", "app")),
             Map.entry(
                     "verification",
                     Set.of(
@@ -45,6 +47,7 @@ final class HouseRules {
                             "journal",
                             "sequencer",
                             "storage",
+                            "replica",
                             "client",
                             "tuning",
                             "app",
@@ -52,7 +55,13 @@ final class HouseRules {
 
     /** Packages that hold law: what is decided there depends on arguments alone. */
     static final List<String> PURE = List.of(
-            "core", "storage.session", "storage.flow", "storage.recovery", "client.session", "journal.recovery");
+            "core",
+            "storage.session",
+            "storage.flow",
+            "storage.recovery",
+            "client.session",
+            "journal.recovery",
+            "replica.state");
 
     /** What pure code may name: values, collections, and memory. Everything else needs a port. */
     private static final Pattern PLAIN =

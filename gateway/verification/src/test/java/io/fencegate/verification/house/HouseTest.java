@@ -53,7 +53,8 @@ class HouseTest {
                 "storage.flow",
                 "storage.recovery",
                 "client.session",
-                "journal.recovery"
+                "journal.recovery",
+                "replica.state"
             })
     void theLawIsPure(final String name) {
         assertTrue(HouseRules.PURE.contains(name));
