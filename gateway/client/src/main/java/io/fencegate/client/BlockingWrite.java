@@ -172,7 +172,8 @@ final class BlockingWrite {
 
     private FencegateException unsent() {
         return NotReachableException.ofGateway(
-                "unreachable=gateway unsent=write resource=" + link.grant().resource(),
+                "unreachable=gateway unsent=write resource=" + link.grant().resource()
+                        + link.gateway().noLeader(),
                 link.gateway().lastError());
     }
 

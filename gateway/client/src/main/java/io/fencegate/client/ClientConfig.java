@@ -224,7 +224,8 @@ public record ClientConfig(
     }
 
     /**
-     * Sets the gateway's address.
+     * Sets the gateway's address. For a replicated gateway, give the UDP channels of all members, separated by commas:
+     * the client finds the leader and follows it.
      *
      * @param channel the Aeron channel; see {@link #gatewayChannel()}
      * @return a copy with the change

@@ -406,6 +406,15 @@ public final class FencegateClient implements AutoCloseable {
         return leases;
     }
 
+    /**
+     * Internal: for callers that enforce their own timeout.
+     *
+     * @return a sentence to append to its details while no member of a replicated gateway leads; otherwise empty
+     */
+    public String noLeaderReport() {
+        return gateway == null ? "" : gateway.noLeader();
+    }
+
     GatewayLink gateway() {
         if (isClosed || gateway == null) {
             throw new IllegalStateException(

@@ -8,6 +8,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.gateway.GatewaySession;
+import io.fencegate.client.gateway.LeaderFinder;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
@@ -16,6 +17,8 @@ import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.leader.LeaderSearch;
+import io.fencegate.client.session.leader.SilenceTimer;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WriterSession;
@@ -28,7 +31,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * The session with the gateway that all writers and calls of a client share: begun at first need, and begun anew after a
- * pause when it is lost and somebody needs it. Nothing here waits.
+ * pause when it is lost and somebody needs it. With a replicated gateway it is a session with the
+ * leader, and is replaced when another member leads. Nothing here waits.
  *
  * <p>The client's thread.
  */
@@ -44,6 +48,11 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     private final Jitter jitter;
     private final Backoff backoff;
     private final RetryTimer helloRetry;
+    private final SilenceTimer silence = new SilenceTimer();
+
+    /** Null for a single gateway. */
+    private final LeaderFinder finder;
+
     private GatewaySession session;
     private GatewayIdentity known;
     private GatewayWentBackException wentBack;
@@ -52,6 +61,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     private String lossReason = "";
     private long sessions;
     private long linkPolledNs;
+    private long neededNs;
     private int payloadLengthMax;
     private boolean isAsked;
     private boolean isClosed;
@@ -65,6 +75,9 @@ final class GatewayLink implements SessionPort, AutoCloseable {
         this.jitter = GatewayLink::draw;
         this.backoff = config.times().newBackoff(jitter);
         this.helloRetry = config.times().newRetryTimer();
+        this.finder = gateway.members().isEmpty()
+                ? null
+                : new LeaderFinder(link, gateway, config.clientId(), config.label(), config.times());
     }
 
     private static long draw(final long boundNs) {
@@ -128,6 +141,9 @@ final class GatewayLink implements SessionPort, AutoCloseable {
             linkPolledNs = nowNs;
             link.poll();
         }
+        if (finder != null) {
+            return isClosed ? 0 : pollLeader(nowNs) + findLeader(nowNs);
+        }
         if (session == null) {
             return isClosed || !backoff.mayTry(nowNs) || !isNeeded() ? 0 : connect(nowNs);
         }
@@ -147,6 +163,63 @@ final class GatewayLink implements SessionPort, AutoCloseable {
             return workCount + 1;
         }
         return workCount;
+    }
+
+    private int pollLeader(final long nowNs) {
+        if (session == null) {
+            return 0;
+        }
+        final int workCount = session.poll(System.nanoTime());
+        if (session.isLost()) {
+            lossReason = session.lossReason();
+            if (session.hasServed()) {
+                backoff.onSuccess();
+            } else {
+                backoff.onFailure(nowNs);
+            }
+            CloseHelper.close(session);
+            session = null;
+            return workCount + 1;
+        }
+        return workCount;
+    }
+
+    private int findLeader(final long nowNs) {
+        if (!isLeaderWanted(nowNs)) {
+            finder.close();
+            return 0;
+        }
+        helloRefusal = null;
+        final GatewaySession found = finder.poll(nowNs, session != null, true);
+        if (found != null) {
+            if (session != null) {
+                lossReason = "replaced=leader";
+                session.close();
+            }
+            session = found;
+            silence.reset();
+            onWelcome();
+            return 1;
+        }
+        if (session == null && finder.refusal() != null) {
+            helloRefusal = finder.refusal();
+            finder.close();
+            backoff.onFailure(nowNs);
+        }
+        return 0;
+    }
+
+    private boolean isLeaderWanted(final long nowNs) {
+        if (session != null) {
+            neededNs = nowNs;
+            return silence.isSilent(nowNs, session.isWaiting(), session.responses());
+        }
+        if (isNeeded()) {
+            neededNs = nowNs;
+            return finder.isSearching() || backoff.mayTry(nowNs);
+        }
+        // The next call may come soon, and can use the connections of the one that timed out.
+        return finder.isSearching() && nowNs - neededNs < config.attemptTimeoutNs();
     }
 
     private boolean isNeeded() {
@@ -229,9 +302,17 @@ final class GatewayLink implements SessionPort, AutoCloseable {
         if (helloRefusal == Verdict.SESSION_LIMIT || isFinal(helloRefusal)) {
             return new RefusedException(helloRefusal, "", 0, "refused=Hello");
         }
+        if (finder != null) {
+            return NotReachableException.ofGateway("unreachable=gateway " + facts + noLeader(), link.lastError());
+        }
         final String refusal = helloRefusal == null ? "" : " verdict=" + helloRefusal;
         return NotReachableException.ofGateway(
                 "unreachable=gateway channel=" + config.gatewayChannel() + " " + facts + refusal, link.lastError());
+    }
+
+    /** The sentence that ends the details of a timeout while no member leads; otherwise empty. */
+    String noLeader() {
+        return finder == null ? "" : finder.report();
     }
 
     /** What went wrong last in the transport. */
@@ -256,9 +337,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
 
     /** Whether waiting does not mend it: who wants a session is told, and may want one again. */
     private static boolean isFinal(final Verdict refusal) {
-        return refusal == Verdict.MALFORMED
-                || refusal == Verdict.LOGIN_REQUIRED
-                || refusal == Verdict.WRONG_CREDENTIALS;
+        return LeaderSearch.isFinal(refusal);
     }
 
     @Override
@@ -304,7 +383,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     public void close() {
         isClosed = true;
         writers.close();
-        CloseHelper.close(session);
+        CloseHelper.closeAll(finder, session);
         session = null;
     }
 }

@@ -169,7 +169,8 @@ final class WriterLink {
         final long sequence = writer.life().doubtFirst();
         return sequence == 0
                 ? NotReachableException.ofGateway(
-                        "unreachable=gateway unsent=writes resource=" + grant.resource(), gateway.lastError())
+                        "unreachable=gateway unsent=writes resource=" + grant.resource() + gateway.noLeader(),
+                        gateway.lastError())
                 : unanswered(sequence);
     }
 
@@ -179,6 +180,7 @@ final class WriterLink {
                 grant.token(),
                 sequence,
                 Math.max(sequence, writer.life().doubtLast()),
+                gateway.noLeader(),
                 gateway.lastError());
     }
 

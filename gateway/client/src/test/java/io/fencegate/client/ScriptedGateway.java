@@ -131,6 +131,26 @@ final class ScriptedGateway implements Agent, AutoCloseable {
         run(() -> sessions.values().forEach(session -> session.isDeaf = true));
     }
 
+    /** Becomes the leader with the fences and records of the last one, which must not serve any more. */
+    void takeOverFrom(final ScriptedGateway leader) {
+        leader.run(() -> run(() -> {
+            final FenceTable empty = fences;
+            fences = leader.fences;
+            leader.fences = empty;
+            lastPayloads.putAll(leader.lastPayloads);
+            position = leader.position;
+            sessionNumber += leader.sessionNumber;
+            helloRefusal.set(null);
+        }));
+    }
+
+    /** How many connections it has. */
+    int connections() {
+        final AtomicInteger count = new AtomicInteger();
+        run(() -> count.set(sessions.size()));
+        return count.get();
+    }
+
     /** All fences and records are gone, as with a journal that was lost. */
     void forgetEverything() {
         run(() -> {

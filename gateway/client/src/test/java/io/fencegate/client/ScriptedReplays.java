@@ -45,13 +45,19 @@ final class ScriptedReplays implements AutoCloseable {
     private final ReplayDecoder replay = new ReplayDecoder();
     private final Aeron aeron;
     private final Subscription requests;
+    private final String recordChannel;
     private Image image;
     private ExclusivePublication records;
     private Deque<byte[]> toSend;
 
     ScriptedReplays(final String aeronDirectory) {
+        this(aeronDirectory, "aeron:ipc", "aeron:ipc?control-mode=response");
+    }
+
+    ScriptedReplays(final String aeronDirectory, final String requestChannel, final String recordChannel) {
+        this.recordChannel = recordChannel;
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
-        requests = aeron.addSubscription("aeron:ipc", GatewayStreams.REPLAYS_ID, arrived::add, gone -> {});
+        requests = aeron.addSubscription(requestChannel, GatewayStreams.REPLAYS_ID, arrived::add, gone -> {});
     }
 
     static byte[] begun(final long journalId, final long generation) {
@@ -103,8 +109,7 @@ final class ScriptedReplays implements AutoCloseable {
                 return;
             }
             records = aeron.addExclusivePublication(
-                    "aeron:ipc?control-mode=response|response-correlation-id=" + image.correlationId(),
-                    GatewayStreams.RECORDS_ID);
+                    recordChannel + "|response-correlation-id=" + image.correlationId(), GatewayStreams.RECORDS_ID);
         }
         if (toSend == null) {
             image.poll(

@@ -20,9 +20,10 @@ final class Hosts {
 
     /** Throws NOT_REACHABLE if a host does not resolve. Called after a timeout. */
     static void check(final Configuration configuration) {
+        final String gateway = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
         final Set<String> unknown = HostLookup.unknownHosts(
                 configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
-                configuration.get(Settings.CLIENT_GATEWAY_CHANNEL));
+                HostLookup.isAnyMemberKnown(gateway) ? "" : gateway);
         if (!unknown.isEmpty()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,

@@ -1,6 +1,7 @@
 package io.fencegate.app.config;
 
 import io.aeron.ChannelUri;
+import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.core.access.HolderIdentity;
 import io.fencegate.core.access.Principal;
 import java.nio.file.InvalidPathException;
@@ -207,17 +208,18 @@ public final class Readers {
     }
 
     /**
-     * A gateway's channel; the empty text is none.
+     * A gateway's channel, or its members' channels separated by commas; the empty text is none.
      *
      * @return its reader
      */
     public static SettingReader<String> gatewayChannel() {
         return text -> {
             if (!text.isEmpty()) {
-                final ChannelUri channel = channelOf(text);
+                final ChannelUri channel = channelOf(text.split(",\\s*aeron:")[0]);
                 if (!channel.isIpc() && (channel.get("endpoint") == null || channel.get("control") == null)) {
                     throw new IllegalArgumentException(CHANNEL_EXPECTED);
                 }
+                GatewayPlace.of(text);
             }
             return text;
         };

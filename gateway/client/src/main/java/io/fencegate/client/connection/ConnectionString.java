@@ -147,7 +147,10 @@ public final class ConnectionString {
         return Optional.ofNullable(sequencer);
     }
 
-    /** {@return the Aeron channel for {@code gateway=host[:port][/responsePort]} or {@code gateway=ipc}} */
+    /**
+     * {@return the Aeron channel for {@code gateway=host[:port][/responsePort]} or {@code gateway=ipc}, or the members'
+     * channels for {@code gateway=a,b,c}}
+     */
     public Optional<String> gatewayChannel() {
         return gateway;
     }

@@ -48,7 +48,7 @@ final class Connector implements ClientSource {
     public FencegateClient connect() {
         local = url.sequencerEndpoints().isEmpty() ? LocalEndpoints.read(directory) : null;
         final ClientConfig config = config(Optional.ofNullable(local));
-        if (gateway != null) {
+        if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
             checkHosts(gateway, null);
         }
         final FencegateClient client = FencegateClient.connect(config);

@@ -43,12 +43,32 @@ public final class WriteUnansweredException extends NotReachableException {
             final long sequence,
             final long sequenceLast,
             final Throwable cause) {
+        this(resource, token, sequence, sequenceLast, "", cause);
+    }
+
+    /**
+     * Creates the exception with further details.
+     *
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequence the first sequence without a response
+     * @param sequenceLast the last sequence without a response
+     * @param more appended to the details, such as the state of a replicated gateway's members
+     * @param cause the last transport error, or null
+     */
+    public WriteUnansweredException(
+            final String resource,
+            final long token,
+            final long sequence,
+            final long sequenceLast,
+            final String more,
+            final Throwable cause) {
         super(
                 new Explanation(
                         "A write received no response and may have been accepted",
                         "Reopen the writer and check the last accepted sequence before retrying."),
                 "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence
-                        + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : ""),
+                        + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : "") + more,
                 cause);
         this.sequence = sequence;
         this.sequenceLast = sequenceLast;

@@ -3,6 +3,8 @@ package io.fencegate.client.gateway;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.fencegate.client.login.Login;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Where a gateway is, and as whom a client comes to it. A session uses response channels: the client subscribes to its
@@ -18,6 +20,8 @@ import io.fencegate.client.login.Login;
  * A replay has a connection of its own, made in the same way by the streams 2003 and 2004. On either the client logs in, if
  * the gateway asks for that.
  *
+ * <p>The place of a replicated gateway lists its {@link #members()}, and connections are made to those.
+ *
  * <p>Immutable; any thread.
  */
 public final class GatewayPlace {
@@ -27,8 +31,21 @@ public final class GatewayPlace {
     private final String answers;
     private final Login login;
     private final boolean isIpc;
+    private final boolean isMember;
+    private final List<GatewayPlace> members;
 
     private GatewayPlace(final String channel, final String answers, final Login login) {
+        this(channel, answers, login, false, List.of());
+    }
+
+    private GatewayPlace(
+            final String channel,
+            final String answers,
+            final Login login,
+            final boolean isMember,
+            final List<GatewayPlace> members) {
+        this.isMember = isMember;
+        this.members = members;
         this.channel = channel;
         this.answers = answers;
         this.login = login;
@@ -49,12 +66,34 @@ public final class GatewayPlace {
     /**
      * A gateway.
      *
-     * @param channel {@code aeron:ipc}, or {@code aeron:udp?endpoint=host:port|control=host:port}
+     * @param channel {@code aeron:ipc}, or {@code aeron:udp?endpoint=host:port|control=host:port}, or the UDP
+     *     channels of a replicated gateway's members, separated by commas
      * @param login as whom the client logs in
      * @return its place
      * @throws IllegalArgumentException if the channel is neither
      */
     public static GatewayPlace of(final String channel, final Login login) {
+        // A comma may also be part of a parameter, as in tags=1,2.
+        final String[] channels = channel.split("\\s*,\\s*(?=aeron:|,|$)", -1);
+        if (channels.length == 1) {
+            return ofOne(channel, login);
+        }
+        final List<GatewayPlace> members = new ArrayList<>();
+        for (final String one : channels) {
+            if (!one.startsWith(CommonContext.UDP_CHANNEL)) {
+                throw new IllegalArgumentException("each gateway member's channel must be "
+                        + "aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
+            }
+            final GatewayPlace place = ofOne(one, login);
+            if (members.stream().anyMatch(other -> other.endpoint().equals(place.endpoint()))) {
+                throw new IllegalArgumentException("gateway member " + place.endpoint() + " is given twice");
+            }
+            members.add(new GatewayPlace(place.channel, place.answers, login, true, List.of()));
+        }
+        return new GatewayPlace(members.get(0).channel, members.get(0).answers, login, false, List.copyOf(members));
+    }
+
+    private static GatewayPlace ofOne(final String channel, final Login login) {
         final ChannelUri requests = ChannelUri.parse(channel);
         if (requests.isIpc()) {
             return new GatewayPlace(channel, "aeron:ipc?control-mode=response", login);
@@ -65,6 +104,20 @@ public final class GatewayPlace {
                     + "aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
         }
         return new GatewayPlace(requests.toString(), "aeron:udp?control-mode=response|control=" + control, login);
+    }
+
+    /** Returns the members of a replicated gateway, or nothing if there is one channel. */
+    public List<GatewayPlace> members() {
+        return members;
+    }
+
+    /** Returns the UDP request address as {@code host:port}, or null for IPC. */
+    public String endpoint() {
+        return ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME);
+    }
+
+    boolean isMember() {
+        return isMember;
     }
 
     boolean isIpc() {

@@ -32,6 +32,7 @@ public final class GatewaySession implements AutoCloseable {
     private final long clientId;
     private final String label;
     private final GatewayConnection connection;
+    private final boolean isMember;
     private RequestPublisher publisher;
     private GatewaySessionState state = GatewaySessionState.CONNECTING;
     private long correlationId = HELLO_CORRELATION_ID;
@@ -42,7 +43,7 @@ public final class GatewaySession implements AutoCloseable {
     private int payloadLengthMax;
     private int answersPendingMax;
     private GatewayIdentity identity;
-    private boolean hasServed;
+    private long responses;
     private boolean isIdentifyDue;
     private GatewayReply reply;
     private Verdict refusal;
@@ -75,6 +76,7 @@ public final class GatewaySession implements AutoCloseable {
             final Aeron aeron, final GatewayPlace gateway, final long clientId, final long number, final String label) {
         this.label = label;
         this.isIdentifyDue = !label.isEmpty();
+        this.isMember = gateway.isMember();
         this.number = number;
         this.clientId = clientId;
         final AnswerAdapter adapter = new AnswerAdapter(new Answers());
@@ -200,7 +202,7 @@ public final class GatewaySession implements AutoCloseable {
 
     private boolean hasRoom() {
         // Until another response has come, an old gateway's refusal of Identify may occupy one response slot.
-        final int limit = hasServed || label.isEmpty() ? answersPendingMax : Math.max(1, answersPendingMax - 1);
+        final int limit = hasServed() || label.isEmpty() ? answersPendingMax : Math.max(1, answersPendingMax - 1);
         return state == GatewaySessionState.ACTIVE && !isIdentifyDue && pending < limit;
     }
 
@@ -235,7 +237,27 @@ public final class GatewaySession implements AutoCloseable {
 
     /** Whether the gateway has answered more than the Hello. @return true from then on */
     public boolean hasServed() {
-        return hasServed;
+        return responses > 0;
+    }
+
+    /** Counts the responses after the Welcome. @return from 0 */
+    public long responses() {
+        return responses;
+    }
+
+    /** Whether a request awaits its response. @return false if all have one */
+    public boolean isWaiting() {
+        return pending > 0;
+    }
+
+    boolean isNotLeading() {
+        return state == GatewaySessionState.NOT_LEADING;
+    }
+
+    void repeatHello() {
+        if (isNotLeading()) {
+            state = GatewaySessionState.CONNECTING;
+        }
     }
 
     /** When answers were taken in last. @return the time that was given to that poll */
@@ -406,6 +428,8 @@ public final class GatewaySession implements AutoCloseable {
                 } else if (id == 0 || id > readId || !WireTemplates.isRead(templateId)) {
                     lose("unexpected=RequestRefused templateId=" + templateId + " verdict=" + verdict);
                 }
+            } else if (isMember && verdict == Verdict.RECOVERING) {
+                state = GatewaySessionState.NOT_LEADING;
             } else if (connection.logsIn(verdict)) {
                 state = GatewaySessionState.CONNECTING;
             } else {
@@ -421,7 +445,7 @@ public final class GatewaySession implements AutoCloseable {
 
         private void onAnswer() {
             pending--;
-            hasServed = true;
+            responses++;
         }
     }
 }

@@ -10,6 +10,8 @@ enum GatewaySessionState {
     CONNECTING,
     /** The Hello was sent. */
     GREETING,
+    /** A member of a replicated gateway has refused the Hello with RECOVERING. It may be repeated. */
+    NOT_LEADING,
     /** The gateway has welcomed the client. */
     ACTIVE,
     /** It is over. */

@@ -7,11 +7,14 @@ import io.fencegate.client.error.GatewayWentBackException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.gateway.GatewaySession;
+import io.fencegate.client.gateway.LeaderFinder;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.leader.SilenceTimer;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
@@ -22,6 +25,7 @@ import org.agrona.LangUtil;
 
 /**
  * Streams a resource's records in order, each once. After a lost connection it resumes after the last delivered record.
+ * With a replicated gateway it reads from the leader, and resumes in the same way at the next one.
  *
  * <p>Not thread-safe: use it on its client's thread.
  */
@@ -53,6 +57,12 @@ public final class RecordReplay implements AutoCloseable {
     private final ReplayRange range;
     private final Backoff backoff;
     private final RetryTimer beginRetry;
+    private final SilenceTimer silence = new SilenceTimer();
+
+    /** Null for a single gateway. */
+    private final LeaderFinder finder;
+
+    private long fragments;
     private ReplaySession session;
     private GatewayIdentity known;
     private ReplayedRecord received;
@@ -81,6 +91,9 @@ public final class RecordReplay implements AutoCloseable {
         this.range = range;
         backoff = place.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         beginRetry = place.times().newRetryTimer();
+        finder = place.gateway().members().isEmpty()
+                ? null
+                : new LeaderFinder(place.driver(), place.gateway(), place.clientId(), "", place.times());
     }
 
     /**
@@ -146,7 +159,8 @@ public final class RecordReplay implements AutoCloseable {
     public NotReachableException unreachable() {
         return NotReachableException.ofGateway(
                 "unreachable=gateway resource=" + range.resource() + " "
-                        + (lossReason.isEmpty() ? "replay=unanswered" : lossReason),
+                        + (lossReason.isEmpty() ? "replay=unanswered" : lossReason)
+                        + (finder == null ? "" : finder.report()),
                 null);
     }
 
@@ -173,7 +187,10 @@ public final class RecordReplay implements AutoCloseable {
         }
         final long nowNs = place.timer().nowNs();
         if (session == null) {
-            return backoff.mayTry(nowNs) ? connect(nowNs) : 0;
+            if (!backoff.mayTry(nowNs)) {
+                return 0;
+            }
+            return finder == null ? connect(place.gateway(), nowNs) : findLeader(nowNs);
         }
 
         int workCount = 0;
@@ -187,6 +204,8 @@ public final class RecordReplay implements AutoCloseable {
         if (!isGoingOn()) {
             lossReason = session.lossReason();
             drop(nowNs);
+        } else if (finder != null) {
+            watchOtherMembers(nowNs, workCount);
         }
         if (end != null) {
             throw end;
@@ -219,14 +238,46 @@ public final class RecordReplay implements AutoCloseable {
         return !isDone && end == null && !session.isLost();
     }
 
-    private int connect(final long nowNs) {
+    private int findLeader(final long nowNs) {
+        final GatewaySession welcomed = finder.poll(nowNs, false, true);
+        if (welcomed != null) {
+            welcomed.close();
+            return connect(finder.leader(), nowNs);
+        }
+        if (finder.refusal() != null) {
+            end = new RefusedException(finder.refusal(), range.resource(), 0, "");
+            finder.close();
+            throw end;
+        }
+        return 0;
+    }
+
+    /**
+     * A dead leader looks like one without new records, so after the first silence the other members are asked. That
+     * goes on when records arrive again, or a slow stream would open new connections for each one.
+     */
+    private void watchOtherMembers(final long nowNs, final int fragmentsRead) {
+        fragments += fragmentsRead;
+        if (finder.isSearching() || silence.isSilent(nowNs, true, fragments)) {
+            final GatewaySession welcomed = finder.poll(nowNs, true, !isBegun);
+            if (welcomed != null) {
+                welcomed.close();
+                lossReason = "replaced=leader";
+                drop(nowNs);
+                connect(finder.leader(), nowNs);
+            }
+        }
+    }
+
+    private int connect(final GatewayPlace gateway, final long nowNs) {
         try {
             final Aeron aeron = place.driver().get();
             if (aeron == null) {
                 return 0;
             }
             isResuming = last.position() > 0 && !isLastTrimmed;
-            session = new ReplaySession(aeron, place.gateway(), place.clientId(), rest(), answers);
+            session = new ReplaySession(aeron, gateway, place.clientId(), rest(), answers);
+            silence.reset();
             beginRetry.next(nowNs);
         } catch (final AeronException unreachable) {
             lossReason = "unreachable=mediaDriver";
@@ -252,6 +303,9 @@ public final class RecordReplay implements AutoCloseable {
             connectionsServed++;
             backoff.onSuccess();
         }
+        if (isDone || end != null) {
+            CloseHelper.close(finder);
+        }
         isBegun = false;
         backoff.onFailure(nowNs);
     }
@@ -268,7 +322,7 @@ public final class RecordReplay implements AutoCloseable {
         place.thread().enterAlone();
         try {
             isClosed = true;
-            CloseHelper.close(session);
+            CloseHelper.closeAll(finder, session);
             session = null;
         } finally {
             place.thread().exit(true);
@@ -339,6 +393,8 @@ public final class RecordReplay implements AutoCloseable {
                 // Of a gateway that was started since, nobody could tell: there may have been a cut.
                 isLastTrimmed = true;
                 giveUp("refused=replay verdict=" + verdict);
+            } else if (verdict == Verdict.RECOVERING && finder != null) {
+                session.lose("refused=replay verdict=" + verdict);
             } else if (isPassing && (last.position() > 0 || connectionsServed > 0)) {
                 giveUp("refused=replay verdict=" + verdict);
             } else {

@@ -24,6 +24,9 @@ class ConnectionStringTest {
         assertEquals(
                 Optional.of("aeron:udp?endpoint=[::1]:7|control=[::1]:5"),
                 ConnectionString.parse("fencegate:local?gateway=[::1]:7/5").gatewayChannel());
+        assertEquals(
+                Optional.of("aeron:udp?endpoint=a:13140|control=a:13141,aeron:udp?endpoint=b:7|control=b:8"),
+                ConnectionString.parse("fencegate:local?gateway=a,b:7").gatewayChannel());
     }
 
     @Test
@@ -49,7 +52,8 @@ class ConnectionStringTest {
                 "fencegate://a?ttl=5 | ttl=5 must be",
                 "fencegate://a?ttl=25h | to 24h",
                 "fencegate://a?ttl | has no value",
-                "fencegate://a?gateway=b,c | one address",
+                "fencegate://a?gateway=b,c,b | given twice",
+                "fencegate://a?gateway=b,ipc | cannot hold ipc",
                 "fencegate://a?gateway=ipc | needs aeron-dir",
                 "fencegate://a?dir=b | applies only to",
                 "fencegate://a?signature=required | needs name:secret",

@@ -1,5 +1,8 @@
 package io.fencegate.client.connection.address;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** Translates the {@code gateway} parameter of a connection string into an Aeron channel. */
 public final class GatewayAddress {
     /** The channel of a gateway that shares the client's media driver. */
@@ -9,18 +12,31 @@ public final class GatewayAddress {
 
     private GatewayAddress() {}
 
-    /** Parses {@code ipc} or {@code host[:requestPort][/responsePort]}. The response port defaults to the next one. */
+    /**
+     * Parses {@code ipc}, {@code host[:requestPort][/responsePort]}, or a comma-separated list of the latter for a
+     * replicated gateway. The response port defaults to the next one.
+     */
     public static String toChannel(final String text) {
         if (text.equals("ipc")) {
             return IPC_CHANNEL;
         }
-        if (text.contains(",")) {
-            throw new IllegalArgumentException("gateway takes one address, not a list");
+        final Map<HostPort, String> channels = new LinkedHashMap<>();
+        for (final String address : text.split(",", -1)) {
+            if (address.equals("ipc")) {
+                throw new IllegalArgumentException("gateway members are reached over UDP, so a list cannot hold ipc");
+            }
+            add(address, channels);
         }
+        return String.join(",", channels.values());
+    }
+
+    private static void add(final String text, final Map<HostPort, String> channels) {
         final String[] parts = text.split("/", 2);
         final HostPort requests = HostPort.parse("gateway", parts[0], DEFAULT_PORT);
         final HostPort responses = HostPort.parse(
                 "gateway responses", requests.host() + (parts.length == 1 ? "" : ":" + parts[1]), requests.port() + 1);
-        return "aeron:udp?endpoint=" + requests + "|control=" + responses;
+        if (channels.put(requests, "aeron:udp?endpoint=" + requests + "|control=" + responses) != null) {
+            throw new IllegalArgumentException("gateway member " + requests + " is given twice");
+        }
     }
 }

@@ -52,6 +52,12 @@ public final class HostLookup {
         return unknown;
     }
 
+    /** Returns whether any member of a replicated gateway resolves. The others then count as members that are down. */
+    public static boolean isAnyMemberKnown(final String gatewayChannel) {
+        return gatewayChannel.matches("(?s).*,\\s*aeron:.*")
+                && !unknownHosts(gatewayChannel).containsAll(hosts(gatewayChannel));
+    }
+
     private static List<String> hosts(final String addresses) {
         return HOST.matcher(addresses).results().map(match -> match.group(1)).toList();
     }

@@ -115,10 +115,15 @@ public final class ClientLoop {
         return timeoutNs;
     }
 
+    String noLeaderReport() {
+        return locked(() -> client == null ? "" : client.noLeaderReport());
+    }
+
     NotReachableException timedOut(final String server, final String resource) {
         return new NotReachableException(
                 "The " + server + " did not respond in time: unreachable=" + server + " resource=" + resource
                         + " timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(timeoutNs)
+                        + (server.equals("gateway") ? noLeaderReport() : "")
                         + ". Check that it is running at the address in the connection string.",
                 null);
     }

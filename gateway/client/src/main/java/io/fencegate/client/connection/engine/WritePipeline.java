@@ -217,7 +217,8 @@ public final class WritePipeline {
     }
 
     private FencegateException unanswered(final long sequence) {
-        return new WriteUnansweredException(writer.resource(), token(), sequence, sequence, null);
+        return new WriteUnansweredException(
+                writer.resource(), token(), sequence, sequence, loop.noLeaderReport(), null);
     }
 
     private void onResponse(final Receipt receipt, final FencegateException failure) {

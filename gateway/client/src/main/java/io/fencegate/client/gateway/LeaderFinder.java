@@ -1,0 +1,139 @@
+package io.fencegate.client.gateway;
+
+import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
+import io.fencegate.client.session.CallTimes;
+import io.fencegate.client.session.leader.LeaderSearch;
+import io.fencegate.client.session.leader.MemberPort;
+import io.fencegate.core.grant.Verdict;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+
+/**
+ * Runs a {@link LeaderSearch} over sessions with the members of a replicated gateway, and hands over the first one that
+ * is welcomed.
+ *
+ * <p>The client's thread. Nothing blocks.
+ */
+public final class LeaderFinder implements AutoCloseable {
+    private final Supplier<Aeron> driver;
+    private final List<GatewayPlace> members;
+    private final long clientId;
+    private final String label;
+    private final GatewaySession[] sessions;
+    private final LeaderSearch search;
+    private long sessionCount;
+    private int leader = LeaderSearch.NONE;
+
+    /**
+     * Creates a finder without connections.
+     *
+     * @param driver supplies the Aeron client, or null while there is none
+     * @param gateway the members
+     * @param clientId of the caller
+     * @param label of the caller; empty sends none
+     * @param times the timeouts
+     */
+    public LeaderFinder(
+            final Supplier<Aeron> driver,
+            final GatewayPlace gateway,
+            final long clientId,
+            final String label,
+            final CallTimes times) {
+        this.driver = driver;
+        this.members = gateway.members();
+        this.clientId = clientId;
+        this.label = label;
+        sessions = new GatewaySession[members.size()];
+        search = new LeaderSearch(
+                members.stream().map(GatewayPlace::endpoint).toList(),
+                times,
+                bound -> ThreadLocalRandom.current().nextLong(bound + 1),
+                new Connections());
+    }
+
+    /**
+     * Starts or continues the search.
+     *
+     * @param nowNs the time
+     * @param isConnected whether the caller is still connected to the last leader, which is then not asked
+     * @param isUrgent see {@link LeaderSearch#work}
+     * @return the active session with the leader, which the caller must close, or null
+     */
+    public GatewaySession poll(final long nowNs, final boolean isConnected, final boolean isUrgent) {
+        for (int member = 0; member < sessions.length; member++) {
+            final GatewaySession session = sessions[member];
+            if (session == null) {
+                continue;
+            }
+            session.poll(System.nanoTime());
+            if (session.isActive()) {
+                sessions[member] = null;
+                leader = member;
+                search.stop();
+                return session;
+            }
+            if (session.isLost()) {
+                search.onLost(member, session.refusal(), nowNs);
+            } else if (session.isNotLeading()) {
+                search.onNotLeading(member, nowNs);
+            }
+        }
+        search.work(nowNs, isConnected ? leader : LeaderSearch.NONE, isUrgent);
+        return null;
+    }
+
+    /** Returns the member that was found last. */
+    public GatewayPlace leader() {
+        return members.get(leader);
+    }
+
+    /** Returns whether a search is under way. */
+    public boolean isSearching() {
+        return search.isRunning();
+    }
+
+    /** See {@link LeaderSearch#majorityRefusal()}. */
+    public Verdict refusal() {
+        return search.majorityRefusal();
+    }
+
+    /** Returns a sentence to append to the details of a timeout, or nothing if no search is under way. */
+    public String report() {
+        return search.isRunning() ? ". " + search.report() : "";
+    }
+
+    /** Stops the search and closes its connections. A later poll starts a new one. */
+    @Override
+    public void close() {
+        search.stop();
+    }
+
+    private final class Connections implements MemberPort {
+        @Override
+        public boolean connect(final int member) {
+            final Aeron aeron = driver.get();
+            try {
+                if (aeron != null) {
+                    sessions[member] = new GatewaySession(aeron, members.get(member), clientId, ++sessionCount, label);
+                }
+                return aeron != null;
+            } catch (final AeronException | IllegalStateException driverLost) {
+                return false;
+            }
+        }
+
+        @Override
+        public void repeatHello(final int member) {
+            sessions[member].repeatHello();
+        }
+
+        @Override
+        public void disconnect(final int member) {
+            CloseHelper.close(sessions[member]);
+            sessions[member] = null;
+        }
+    }
+}

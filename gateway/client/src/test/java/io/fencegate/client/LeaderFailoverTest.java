@@ -1,0 +1,199 @@
+package io.fencegate.client;
+
+import static io.fencegate.client.ScriptedReplays.begun;
+import static io.fencegate.client.ScriptedReplays.ended;
+import static io.fencegate.client.ScriptedReplays.record;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.replay.RecordReplay;
+import io.fencegate.client.replay.ReplayRange;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A client of three scripted members. Attempts outlast the calls, so only the leader search can save a call. */
+class LeaderFailoverTest {
+    private static final long CALL_MS = 30_000;
+
+    @TempDir
+    Path directory;
+
+    private final List<List<String>> endpoints = new ArrayList<>();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final StringJoiner channels = new StringJoiner(",");
+
+    @BeforeEach
+    void startDriver() throws IOException {
+        final MediaDriver driver = TestDriver.launch(directory.resolve("driver"));
+        opened.add(driver);
+        for (int i = 0; i < 3; i++) {
+            final List<String> free = TestDriver.freeEndpoints();
+            endpoints.add(free);
+            channels.add("aeron:udp?endpoint=" + free.get(0) + "|control=" + free.get(1));
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(opened);
+    }
+
+    @Test
+    void aWriteThatASilentLeaderAcceptedIsNotRepeatedAtTheNextOne() {
+        final ScriptedGateway first = member(1, null);
+        final ScriptedGateway next = member(2, Verdict.RECOVERING);
+        final FencegateClient client = client(CALL_MS, CALL_MS);
+        final FencedWriter writer = client.open(grant(client));
+        writer.write(new byte[] {1});
+        Await.until(() -> next.connections() == 0);
+
+        first.writeAnswersToSwallow.set(1);
+        final int hellos = next.hellos.get();
+        final CompletableFuture<Void> election = CompletableFuture.runAsync(() -> {
+            Await.until(() -> next.hellos.get() > hellos + 3 && first.records() == 2);
+            assertEquals(1, next.connections(), "Hello is repeated on one connection");
+            first.goDeaf();
+            next.takeOverFrom(first);
+        });
+        assertEquals(2, writer.write(new byte[] {2}).sequence());
+        election.join();
+        assertEquals(3, writer.write(new byte[] {3}).position());
+        assertEquals(3, next.records());
+    }
+
+    @Test
+    void anIdleClientRepeatsItsReadAtAMemberThatStartedLater() {
+        final ScriptedGateway first = member(0, null);
+        final FencegateClient client = client(CALL_MS, CALL_MS);
+        try (FencedWriter writer = client.open(grant(client))) {
+            writer.write(new byte[] {7});
+        }
+        first.goDeaf();
+        member(2, Verdict.RECOVERING).takeOverFrom(first);
+        assertArrayEquals(new byte[] {7}, client.read("orders").payload());
+    }
+
+    @Test
+    void withoutALeaderTheFailureNamesEachMember() {
+        final ScriptedGateway first = member(0, null);
+        member(1, Verdict.RECOVERING);
+        final FencegateClient client = client(3_000, 3_000);
+        final FencedWriter writer = client.open(grant(client));
+        first.goDeaf();
+        final String expected = "No gateway member leads (" + endpoints.get(0).get(0) + " unreachable, "
+                + endpoints.get(1).get(0) + " not leading, " + endpoints.get(2).get(0)
+                + " unreachable); a majority, 2 of 3, must be up";
+        final String write = assertThrows(WriteUnansweredException.class, () -> writer.write(new byte[1]))
+                .getMessage();
+        assertTrue(write.contains(expected), write);
+        first.helloRefusal.set(Verdict.RECOVERING);
+        final String read = assertThrows(NotReachableException.class, () -> client.read("orders"))
+                .getMessage();
+        assertTrue(read.contains(endpoints.get(1).get(0) + " not leading"), read);
+    }
+
+    @Test
+    void onlyAMajorityRefusesALogin() {
+        member(0, Verdict.WRONG_CREDENTIALS);
+        final ScriptedGateway second = member(1, Verdict.WRONG_CREDENTIALS);
+        final FencegateClient client = client(CALL_MS, CALL_MS);
+        assertEquals(
+                Verdict.WRONG_CREDENTIALS,
+                assertThrows(RefusedException.class, () -> client.read("orders"))
+                        .verdict());
+        second.helloRefusal.set(null);
+        final FencegateClient later = client(CALL_MS, CALL_MS);
+        assertEquals(1, later.open(grant(later)).write(new byte[1]).sequence());
+    }
+
+    @Test
+    void aFollowingReplayContinuesAfterAStepDownAndAfterSilence() {
+        final List<ScriptedGateway> members =
+                List.of(member(0, null), member(1, Verdict.RECOVERING), member(2, Verdict.RECOVERING));
+        final List<ScriptedReplays> replays = List.of(replays(0), replays(1), replays(2));
+        replays.get(0).script.add(List.of(begun(42, 1), record(1), record(2), ended(Verdict.RECOVERING)));
+        replays.get(1).script.add(List.of(begun(42, 1), record(2), record(3), ended(Verdict.FOUND)));
+        replays.get(2).script.add(List.of(begun(42, 1), record(3), record(4), ended(Verdict.FOUND)));
+        replays.get(1).mayEnd = () -> false;
+        replays.get(2).mayEnd = () -> false;
+        final List<Long> sequences = new ArrayList<>();
+        try (RecordReplay replay =
+                client(CALL_MS, CALL_MS).replay(ReplayRange.of("orders").following())) {
+            for (int leader = 0; leader < 3; leader++) {
+                final int count = leader + 2;
+                members.get(leader).helloRefusal.set(null);
+                Await.until(() -> {
+                    replays.forEach(ScriptedReplays::work);
+                    replay.poll(record -> sequences.add(record.sequence()), 8);
+                    return sequences.size() == count;
+                });
+                members.get(leader).helloRefusal.set(Verdict.RECOVERING);
+                // Member 0 ends its replay. Member 1 only falls silent.
+                Await.until(() -> {
+                    replays.forEach(ScriptedReplays::work);
+                    replay.poll(record -> sequences.add(record.sequence()), 8);
+                    return count > 2 || !replay.isBegun();
+                });
+            }
+        }
+        assertEquals(List.of(1L, 2L, 3L, 4L), sequences);
+        assertEquals(
+                List.of(List.of(0L), List.of(20L), List.of(30L)),
+                replays.stream().map(member -> member.asked).toList());
+    }
+
+    private ScriptedGateway member(final int index, final Verdict helloRefusal) {
+        final ScriptedGateway member = new ScriptedGateway(driverDirectory(), requests(index), responses(index));
+        member.helloRefusal.set(helloRefusal);
+        opened.add(0, member);
+        return member;
+    }
+
+    private ScriptedReplays replays(final int index) {
+        final ScriptedReplays replays = new ScriptedReplays(driverDirectory(), requests(index), responses(index));
+        opened.add(0, replays);
+        return replays;
+    }
+
+    private String driverDirectory() {
+        return directory.resolve("driver").toString();
+    }
+
+    private String requests(final int index) {
+        return "aeron:udp?endpoint=" + endpoints.get(index).get(0);
+    }
+
+    private String responses(final int index) {
+        return "aeron:udp?control-mode=response|control=" + endpoints.get(index).get(1);
+    }
+
+    private FencegateClient client(final long attemptMs, final long callMs) {
+        final FencegateClient client =
+                FencegateClient.connect(TestDriver.config(directory.resolve("driver"), attemptMs, callMs)
+                        .withGateway(channels.toString()));
+        opened.add(0, client);
+        return client;
+    }
+
+    private static Grant grant(final FencegateClient holder) {
+        return new Grant("orders", Token.of(1, 1), holder.clientId(), 20_000, 0);
+    }
+}
