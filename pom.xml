@@ -20,6 +20,7 @@
         <module>tuning</module>
         <module>gateway/core</module>
         <module>journal</module>
+        <module>gateway/cluster</module>
         <module>gateway/sequencer</module>
         <module>gateway/storage</module>
         <module>gateway/replica</module>
@@ -154,6 +155,11 @@
             <dependency>
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-journal</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-cluster</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -28,6 +28,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-cluster</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-sequencer</artifactId>
         </dependency>
         <dependency>
@@ -338,6 +342,7 @@
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
                                         <include>io.fencegate:fencegate-journal</include>
+                                        <include>io.fencegate:fencegate-cluster</include>
                                         <include>io.fencegate:fencegate-sequencer</include>
                                         <include>io.fencegate:fencegate-storage</include>
                                         <include>io.fencegate:fencegate-replica</include>

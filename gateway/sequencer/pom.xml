@@ -20,6 +20,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-cluster</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-codecs</artifactId>
         </dependency>
         <dependency>
@@ -53,6 +57,7 @@
                                     </excludes>
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
+                                        <include>io.fencegate:fencegate-cluster</include>
                                         <include>io.fencegate:fencegate-codecs</include>
                                     </includes>
                                 </bannedDependencies>

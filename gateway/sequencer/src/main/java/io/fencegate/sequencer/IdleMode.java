@@ -1,39 +1,33 @@
 package io.fencegate.sequencer;
 
-import java.util.function.Supplier;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.BusySpinIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import org.agrona.concurrent.YieldingIdleStrategy;
+import io.fencegate.cluster.config.IdlePolicy;
 
 /** How a sequencer node's threads wait when they have no work. */
 public enum IdleMode {
     /** Sleeps for 1 ms. Uses little CPU time, but adds several milliseconds to each response. */
-    SLEEP(() -> new SleepingMillisIdleStrategy(1)),
+    SLEEP(IdlePolicy.SLEEP),
     /** Spins, yields, then sleeps for increasing periods of up to 1 ms. */
-    BACKOFF(BackoffIdleStrategy::new),
+    BACKOFF(IdlePolicy.BACKOFF),
 
     /**
      * Sleeps until a datagram or another thread brings work. Falls back to {@link #BACKOFF} if Aeron is configured with
      * custom receive endpoints.
      */
-    WAKE(BackoffIdleStrategy::new),
+    WAKE(IdlePolicy.WAKE),
 
     /** Yields without sleeping, which keeps four cores busy. */
-    YIELD(YieldingIdleStrategy::new),
+    YIELD(IdlePolicy.YIELD),
 
     /** Busy-spins. The media driver, archive, consensus module and service each need a core. */
-    SPIN(BusySpinIdleStrategy::new);
+    SPIN(IdlePolicy.SPIN);
 
-    private final Supplier<IdleStrategy> strategies;
+    private final IdlePolicy policy;
 
-    IdleMode(final Supplier<IdleStrategy> strategies) {
-        this.strategies = strategies;
+    IdleMode(final IdlePolicy policy) {
+        this.policy = policy;
     }
 
-    /** A strategy for each thread. @return the supplier of new ones */
-    Supplier<IdleStrategy> strategies() {
-        return strategies;
+    IdlePolicy policy() {
+        return policy;
     }
 }

@@ -1,7 +1,7 @@
 package io.fencegate.sequencer;
 
+import io.fencegate.cluster.config.MemberAddress;
 import java.util.List;
-import java.util.StringJoiner;
 
 /**
  * The host and five UDP ports of a sequencer member. Clients use the ingress port. The others carry traffic between
@@ -21,8 +21,6 @@ public record MemberEndpoints(
     /** The number of ports that each member needs. */
     public static final int PORTS = 5;
 
-    private static final int PORT_MAX = 65_535;
-
     /**
      * Creates the endpoints without resolving the host.
      *
@@ -35,20 +33,8 @@ public record MemberEndpoints(
      * @throws IllegalArgumentException if the host is malformed, a port is outside 1 to 65535, or two ports are equal
      */
     public MemberEndpoints {
-        if (host == null || host.isEmpty() || !host.chars().allMatch(MemberEndpoints::isOfHost)) {
-            throw new IllegalArgumentException("invalid host name or address: host=" + host);
-        }
-        final int[] ports = {ingressPort, consensusPort, logPort, catchupPort, archivePort};
-        for (int i = 0; i < ports.length; i++) {
-            if (ports[i] < 1 || ports[i] > PORT_MAX) {
-                throw new IllegalArgumentException("port must be 1 to " + PORT_MAX + ": port=" + ports[i]);
-            }
-            for (int j = 0; j < i; j++) {
-                if (ports[i] == ports[j]) {
-                    throw new IllegalArgumentException("a member's ports must all differ: port=" + ports[i]);
-                }
-            }
-        }
+        // Validates.
+        new MemberAddress(host, ingressPort, consensusPort, logPort, catchupPort, archivePort);
     }
 
     /**
@@ -70,42 +56,18 @@ public record MemberEndpoints(
      * @return a list of the form {@code 0=host:port,1=host:port}
      */
     public static String ingressEndpoints(final List<MemberEndpoints> members) {
-        final StringJoiner endpoints = new StringJoiner(",");
-        for (int i = 0; i < members.size(); i++) {
-            endpoints.add(i + "=" + members.get(i).at(members.get(i).ingressPort));
-        }
-        return endpoints.toString();
+        return MemberAddress.ingressEndpoints(addresses(members));
     }
 
-    /** Where the members talk to each other. @return {@code host:port} of each, in the order of their ids */
-    static List<String> consensusEndpoints(final List<MemberEndpoints> members) {
-        return members.stream().map(member -> member.at(member.consensusPort)).toList();
-    }
-
-    /** The members as Aeron Cluster writes them. */
-    static String clusterMembers(final List<MemberEndpoints> members) {
-        final StringJoiner clusterMembers = new StringJoiner("|");
-        for (int i = 0; i < members.size(); i++) {
-            final MemberEndpoints member = members.get(i);
-            clusterMembers.add(new StringJoiner(",")
-                    .add(Integer.toString(i))
-                    .add(member.at(member.ingressPort))
-                    .add(member.at(member.consensusPort))
-                    .add(member.at(member.logPort))
-                    .add(member.at(member.catchupPort))
-                    .add(member.at(member.archivePort))
-                    .toString());
-        }
-        return clusterMembers.toString();
-    }
-
-    /** A port of this host. */
-    String at(final int port) {
-        final boolean isBareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
-        return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;
-    }
-
-    private static boolean isOfHost(final int c) {
-        return c > ' ' && c < 0x7F && ",|=?/".indexOf(c) < 0;
+    static List<MemberAddress> addresses(final List<MemberEndpoints> members) {
+        return members.stream()
+                .map(member -> new MemberAddress(
+                        member.host,
+                        member.ingressPort,
+                        member.consensusPort,
+                        member.logPort,
+                        member.catchupPort,
+                        member.archivePort))
+                .toList();
     }
 }

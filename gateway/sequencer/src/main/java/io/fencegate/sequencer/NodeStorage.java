@@ -1,5 +1,6 @@
 package io.fencegate.sequencer;
 
+import io.fencegate.cluster.config.StorageConfig;
 import java.nio.file.Path;
 
 /**
@@ -16,13 +17,10 @@ import java.nio.file.Path;
  */
 public record NodeStorage(Path directory, Path aeronDirectory, int fileSyncLevel, int segmentLength) {
     /** The default segment size: 16 MiB. */
-    public static final int SEGMENT_LENGTH_DEFAULT = 16 << 20;
+    public static final int SEGMENT_LENGTH_DEFAULT = StorageConfig.SEGMENT_LENGTH_DEFAULT;
 
     /** The minimum segment size: 1 MiB, the length of one term buffer. */
-    public static final int SEGMENT_LENGTH_MIN = 1 << 20;
-
-    private static final int SEGMENT_LENGTH_MAX = 1 << 30;
-    private static final int FILE_SYNC_LEVEL_MAX = 2;
+    public static final int SEGMENT_LENGTH_MIN = StorageConfig.SEGMENT_LENGTH_MIN;
 
     /**
      * Creates a storage configuration and makes its paths absolute.
@@ -37,22 +35,9 @@ public record NodeStorage(Path directory, Path aeronDirectory, int fileSyncLevel
      * @throws IllegalArgumentException if a value is invalid or the directories overlap
      */
     public NodeStorage {
-        directory = directory.toAbsolutePath().normalize();
-        aeronDirectory = aeronDirectory.toAbsolutePath().normalize();
-        if (fileSyncLevel < 0 || fileSyncLevel > FILE_SYNC_LEVEL_MAX) {
-            throw new IllegalArgumentException(
-                    "fileSyncLevel=" + fileSyncLevel + " must be 0 to " + FILE_SYNC_LEVEL_MAX);
-        }
-        if (segmentLength < SEGMENT_LENGTH_MIN
-                || segmentLength > SEGMENT_LENGTH_MAX
-                || Integer.bitCount(segmentLength) != 1) {
-            throw new IllegalArgumentException("segmentLength=" + segmentLength + " must be a power of two, from "
-                    + SEGMENT_LENGTH_MIN + " to " + SEGMENT_LENGTH_MAX);
-        }
-        if (aeronDirectory.startsWith(directory) || directory.startsWith(aeronDirectory)) {
-            throw new IllegalArgumentException("aeronDirectory is emptied at start and must not share a path with"
-                    + " directory: aeronDirectory=" + aeronDirectory + " directory=" + directory);
-        }
+        final StorageConfig checked = new StorageConfig(directory, aeronDirectory, fileSyncLevel, segmentLength);
+        directory = checked.directory();
+        aeronDirectory = checked.aeronDirectory();
     }
 
     /**

@@ -1,33 +1,46 @@
 package io.fencegate.sequencer;
 
+import io.fencegate.cluster.config.ClusterThread;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The threads of a sequencer node in the order that cores are assigned, latency-critical threads first. */
 public enum NodeThread {
     /** The Aeron media driver, which sends and receives messages. */
-    DRIVER,
+    DRIVER(ClusterThread.DRIVER),
     /** The Aeron archive, which writes the log. */
-    ARCHIVE,
+    ARCHIVE(ClusterThread.ARCHIVE),
     /** The consensus module, which runs Raft. */
-    CONSENSUS,
+    CONSENSUS(ClusterThread.CONSENSUS),
     /** The lease state machine. */
-    SERVICE,
+    SERVICE(ClusterThread.SERVICE),
     /** Maintenance: snapshots, log purging and credential reloads. */
-    UPKEEP,
+    UPKEEP(ClusterThread.MAINTENANCE),
     /** Copies the leader's log to a node that has none. */
-    COPY,
+    COPY(ClusterThread.COPY),
     /** Resolves the members' host names. */
-    LOOKUP;
+    LOOKUP(ClusterThread.LOOKUP);
 
     /** The {@linkplain #label() labels} of all threads, in declaration order. */
     public static final List<String> LABELS =
             Stream.of(values()).map(NodeThread::label).toList();
 
+    private final ClusterThread thread;
+
+    NodeThread(final ClusterThread thread) {
+        this.thread = thread;
+    }
+
+    static NodeThread of(final ClusterThread thread) {
+        return Stream.of(values())
+                .filter(one -> one.thread == thread)
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** {@return the lower-case name used in settings} */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return thread.label();
     }
 
     /**
@@ -37,6 +50,6 @@ public enum NodeThread {
      * @return a name such as {@code seq-0-driver}
      */
     public String nameOf(final int memberId) {
-        return "seq-" + memberId + "-" + label();
+        return SequencerConfig.ROLE.threadName(memberId, thread);
     }
 }

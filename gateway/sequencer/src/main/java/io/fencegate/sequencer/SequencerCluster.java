@@ -2,14 +2,12 @@ package io.fencegate.sequencer;
 
 import io.aeron.cluster.service.ClusteredService;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.SequencerNode.Hosted;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.StopListener;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,9 +30,10 @@ public final class SequencerCluster implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final List<MemberEndpoints> members;
-    private final List<SequencerNode> nodes = new ArrayList<>();
+    private final List<SequencerNode> nodes;
 
-    private SequencerCluster(final List<MemberEndpoints> members) {
+    private SequencerCluster(final List<MemberEndpoints> members, final List<SequencerNode> nodes) {
+        this.nodes = nodes;
         this.members = members;
     }
 
@@ -143,7 +142,7 @@ public final class SequencerCluster implements AutoCloseable {
             final List<SequencerConfig> configs,
             final UnaryOperator<IdleStrategy> idling,
             final StopListener listener) {
-        return start(configs, SequencerNode::leaseTable, idling, listener);
+        return start(configs, HostedSequencer::leaseTable, idling, listener);
     }
 
     /**
@@ -161,38 +160,24 @@ public final class SequencerCluster implements AutoCloseable {
             final Supplier<? extends ClusteredService> services,
             final UnaryOperator<IdleStrategy> idling,
             final StopListener listener) {
-        return start(configs, config -> otherService(services.get()), idling, listener);
+        return start(configs, config -> otherService(config, services.get()), idling, listener);
     }
 
-    private static Hosted otherService(final ClusteredService service) {
+    private static HostedSequencer otherService(final SequencerConfig config, final ClusteredService service) {
         final SequencerCounters counters = new SequencerCounters();
         // Another service has no charter to wait for.
         counters.onFounded();
-        return new Hosted(service, counters);
+        return new HostedSequencer(config, service, counters);
     }
 
     private static SequencerCluster start(
             final List<SequencerConfig> configs,
-            final Function<SequencerConfig, Hosted> hosted,
+            final Function<SequencerConfig, HostedSequencer> hosted,
             final UnaryOperator<IdleStrategy> idling,
             final StopListener listener) {
-        final SequencerCluster cluster = new SequencerCluster(configs.get(0).members());
-        final List<NodeDirectories> directories = new ArrayList<>(configs.size());
-        try {
-            configs.forEach(config -> directories.add(NodeDirectories.take(config)));
-            final boolean isSettled =
-                    configs.size() == configs.get(0).members().size() && NodeDirectories.settle(directories);
-            for (int i = 0; i < configs.size(); i++) {
-                final SequencerConfig config = configs.get(i);
-                cluster.nodes.add(SequencerNode.launch(
-                        config, directories.get(i), isSettled, hosted.apply(config), idling, listener));
-            }
-            return cluster;
-        } catch (final Throwable t) {
-            CloseHelper.quietClose(cluster);
-            CloseHelper.quietCloseAll(directories);
-            throw t;
-        }
+        return new SequencerCluster(
+                configs.get(0).members(),
+                SequencerNode.launchAll(configs.stream().map(hosted).toList(), idling, listener));
     }
 
     /** {@return the endpoints that clients connect to, in the form {@code 0=host:port,1=host:port}} */

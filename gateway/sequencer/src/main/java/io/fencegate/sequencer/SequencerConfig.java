@@ -1,5 +1,10 @@
 package io.fencegate.sequencer;
 
+import io.fencegate.cluster.config.ClusterRole;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.Threading;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.Charter;
@@ -11,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * The configuration of a {@link SequencerNode}. The first leader fixes the cluster's initial lease limits, tick
@@ -34,7 +41,7 @@ public record SequencerConfig(
         Load load,
         LeaseSettings leases,
         UpkeepConfig upkeep) {
-    private static final int MEMBERS_MAX = 5;
+    static final ClusterRole ROLE = new ClusterRole("sequencer", "seq");
 
     /**
      * The threading, login settings and session limit of a node.
@@ -77,8 +84,7 @@ public record SequencerConfig(
      */
     public SequencerConfig {
         members = List.copyOf(members);
-        check(members.size() <= MEMBERS_MAX && members.size() % 2 == 1, "members", members.size(), "1, 3 or 5");
-        check(memberId >= 0 && memberId < members.size(), "memberId", memberId, "0 to " + (members.size() - 1));
+        NodeConfig.checkMembers(memberId, members.size());
     }
 
     /**
@@ -221,14 +227,20 @@ public record SequencerConfig(
         return new Charter(members.size(), timings.tickMs(), leases.limits());
     }
 
-    /** Where this node listens. */
-    MemberEndpoints self() {
-        return members.get(memberId);
-    }
-
-    private static void check(final boolean holds, final String name, final long value, final String rule) {
-        if (!holds) {
-            throw new IllegalArgumentException(name + "=" + value + " must be " + rule);
-        }
+    /** The settings of the cluster node that hosts the sequencer. */
+    NodeConfig toNodeConfig(final UnaryOperator<IdleStrategy> idleDecorator) {
+        return new NodeConfig(
+                ROLE,
+                memberId,
+                MemberEndpoints.addresses(members),
+                new StorageConfig(directory(), aeronDirectory(), storage.fileSyncLevel(), storage.segmentLength()),
+                timings.toCluster(),
+                new Threading(load.idleMode().policy(), load.threads().compose(NodeThread::of), idleDecorator),
+                new MaintenanceConfig(
+                        upkeep.snapshotLength(),
+                        upkeep.lagLengthMax(),
+                        upkeep.lagMs(),
+                        upkeep.stuckMs(),
+                        upkeep.silenceMs()));
     }
 }

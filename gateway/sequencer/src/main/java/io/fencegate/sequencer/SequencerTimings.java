@@ -1,5 +1,8 @@
 package io.fencegate.sequencer;
 
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.Ranges;
+
 /**
  * The intervals and timeouts of a sequencer node, in milliseconds. They affect recovery time but not safety.
  *
@@ -27,6 +30,8 @@ public record SequencerTimings(
     /** The maximum tick interval in milliseconds, well below the 5 s by which log time can advance in one step. */
     public static final long TICK_MAX_MS = 1000;
 
+    private static final long TICK_DEFAULT_MS = 100;
+
     /**
      * Creates the timings, all in milliseconds.
      *
@@ -41,35 +46,35 @@ public record SequencerTimings(
      * @throws IllegalArgumentException if a value is out of range
      */
     public SequencerTimings {
-        check(heartbeatIntervalMs >= 1, "heartbeatIntervalMs", heartbeatIntervalMs, "at least 1");
-        check(
-                heartbeatTimeoutMs >= 2 * heartbeatIntervalMs,
-                "heartbeatTimeoutMs",
-                heartbeatTimeoutMs,
-                "at least twice heartbeatIntervalMs=" + heartbeatIntervalMs);
-        check(electionTimeoutMs >= 1, "electionTimeoutMs", electionTimeoutMs, "at least 1");
-        check(
-                startupCanvassMs >= 2 * heartbeatTimeoutMs,
-                "startupCanvassMs",
-                startupCanvassMs,
-                "at least twice heartbeatTimeoutMs=" + heartbeatTimeoutMs);
-        check(sessionTimeoutMs >= 1000, "sessionTimeoutMs", sessionTimeoutMs, "at least 1000");
-        check(tickMs >= TICK_MIN_MS && tickMs <= TICK_MAX_MS, "tickMs", tickMs, TICK_MIN_MS + " to " + TICK_MAX_MS);
+        // Validates.
+        new ClusterTimings(
+                heartbeatIntervalMs, heartbeatTimeoutMs, electionTimeoutMs, startupCanvassMs, sessionTimeoutMs);
+        Ranges.check(
+                tickMs >= TICK_MIN_MS && tickMs <= TICK_MAX_MS, "tickMs", tickMs, TICK_MIN_MS + " to " + TICK_MAX_MS);
     }
 
     /** {@return the defaults for nodes on separate hosts, with a 5 s heartbeat timeout} */
     public static SequencerTimings deployed() {
-        return new SequencerTimings(200, 5000, 1000, 10_000, 10_000, 100);
+        return of(ClusterTimings.deployed());
     }
 
     /** {@return the defaults for nodes in one process, with a 2 s heartbeat timeout} */
     public static SequencerTimings embedded() {
-        return new SequencerTimings(100, 2000, 500, 4000, 10_000, 100);
+        return of(ClusterTimings.embedded());
     }
 
-    private static void check(final boolean holds, final String name, final long value, final String rule) {
-        if (!holds) {
-            throw new IllegalArgumentException(name + "=" + value + " must be " + rule);
-        }
+    ClusterTimings toCluster() {
+        return new ClusterTimings(
+                heartbeatIntervalMs, heartbeatTimeoutMs, electionTimeoutMs, startupCanvassMs, sessionTimeoutMs);
+    }
+
+    private static SequencerTimings of(final ClusterTimings timings) {
+        return new SequencerTimings(
+                timings.heartbeatIntervalMs(),
+                timings.heartbeatTimeoutMs(),
+                timings.electionTimeoutMs(),
+                timings.startupCanvassMs(),
+                timings.sessionTimeoutMs(),
+                TICK_DEFAULT_MS);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.core.grant.SealKey;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,8 @@ class SequencerConfigTest {
 
         assertEquals("0=a:9000,1=b:1", MemberEndpoints.ingressEndpoints(members));
         assertEquals(
-                "0,a:9000,a:9001,a:9002,a:9003,a:9004|1,b:1,b:2,b:3,b:4,b:5", MemberEndpoints.clusterMembers(members));
+                "0,a:9000,a:9001,a:9002,a:9003,a:9004|1,b:1,b:2,b:3,b:4,b:5",
+                MemberAddress.clusterMembers(MemberEndpoints.addresses(members)));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.Header;
+import io.fencegate.cluster.ClusterNode;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.LeaseSettings;
@@ -221,13 +222,13 @@ class SequencerNodeTest {
             flip(file, place.getValue());
             final String message = assertThrows(
                             DamagedFileException.class,
-                            () -> NodeDirectories.take(config).close(),
+                            () -> SequencerNode.launch(config, listener).close(),
                             place.getKey())
                     .getMessage();
             assertTrue(message.contains("file=" + file) && message.contains("move this node's directory"), message);
             flip(file, place.getValue());
         }
-        NodeDirectories.take(config).close();
+        SequencerNode.launch(config, listener).close();
     }
 
     private static void flip(final Path path, final int offset) throws IOException {
@@ -255,9 +256,11 @@ class SequencerNodeTest {
         try (SequencerNode node =
                 SequencerNode.launch(config(), new EchoService(), counters, UnaryOperator.identity(), listener)) {
             Await.until(node::isLeader);
-            final Field container = SequencerNode.class.getDeclaredField("container");
+            final Field host = SequencerNode.class.getDeclaredField("node");
+            host.setAccessible(true);
+            final Field container = ClusterNode.class.getDeclaredField("container");
             container.setAccessible(true);
-            final Aeron.Context service = ((ClusteredServiceContainer) container.get(node))
+            final Aeron.Context service = ((ClusteredServiceContainer) container.get(host.get(node)))
                     .context()
                     .aeron()
                     .context();

@@ -10,7 +10,7 @@ import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClockStepGuard;
-import io.fencegate.sequencer.driver.SoundReceiveEndpoint;
+import io.fencegate.cluster.driver.SoundReceiveEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,8 @@ import io.fencegate.app.cli.Failures;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.membership.Membership;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.IdleMode;
@@ -19,7 +21,6 @@ import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
-import io.fencegate.sequencer.muster.Membership;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -309,6 +310,8 @@ public final class Sequencers {
                                 + directory + " nodes=" + before + " asked=" + nodes + "; use --nodes " + before
                                 + " or another --dir");
             }
+        } catch (final CorruptFileException corrupt) {
+            throw new DamagedFileException(corrupt.file(), corrupt.reason());
         } catch (final IOException unreadable) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -1,5 +1,7 @@
 package io.fencegate.sequencer.counters;
 
+import io.fencegate.cluster.login.LoginCounters;
+import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
@@ -16,16 +18,15 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>Written by the service container's thread, but for what is refused before a session opens, which the consensus
  * module's counts; read by any.
  */
-public final class SequencerCounters {
+public final class SequencerCounters implements LoginCounters {
     private static final int VERDICT_CODE_MAX = 63;
 
     private final AtomicLongArray refusals = new AtomicLongArray(VERDICT_CODE_MAX + 1);
     private final AtomicLong egressFailures = new AtomicLong();
     private final AtomicLong watchesDropped = new AtomicLong();
-    private final AtomicLong positionApplied = new AtomicLong();
+    private final ServiceProgress progress = new ServiceProgress();
     private final AtomicInteger featureLevel = new AtomicInteger(1);
     private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
-    private final AtomicLong beats = new AtomicLong();
     private final AtomicLong leaseEvents = new AtomicLong();
     private final AtomicLong founded = new AtomicLong();
     private final AtomicLong foundingsIgnored = new AtomicLong();
@@ -63,12 +64,17 @@ public final class SequencerCounters {
 
     /** How much of the log this node has applied. @return a position in the cluster's log, in bytes */
     public long positionApplied() {
-        return positionApplied.get();
+        return progress.positionApplied();
     }
 
     /** Signs of life of the service: one for each of its duty cycles. @return their count */
     public long beats() {
-        return beats.get();
+        return progress.dutyCycles();
+    }
+
+    /** {@return the duty cycles and applied position, which the node's readiness check reads} */
+    public ServiceProgress progress() {
+        return progress;
     }
 
     /** Lease events in the log so far: granted, renewed, released, expired, revoked. @return their count */
@@ -133,11 +139,13 @@ public final class SequencerCounters {
     }
 
     /** Sessions open by the log, as far as it is applied. @return their count */
+    @Override
     public long sessions() {
         return sessions.get();
     }
 
     /** Sessions that opened since this node started, those that closed included. @return their count, rising */
+    @Override
     public long sessionsOpened() {
         return sessionsOpened.get();
     }
@@ -173,11 +181,13 @@ public final class SequencerCounters {
     }
 
     /** There was no room for a client. Called by the consensus module's thread. */
+    @Override
     public void onSessionRefused() {
         sessionsRefused.incrementAndGet();
     }
 
     /** A client did not log in as it should. Called by the consensus module's thread. */
+    @Override
     public void onLoginRefused() {
         loginsRefused.incrementAndGet();
     }
@@ -223,8 +233,7 @@ public final class SequencerCounters {
      * @param position that it has applied
      */
     public void onBeat(final long position) {
-        positionApplied.lazySet(position);
-        beats.lazySet(beats.get() + 1);
+        progress.onDutyCycle(position);
     }
 
     /**
@@ -251,7 +260,7 @@ public final class SequencerCounters {
      * @param position behind it
      */
     public void onApplied(final long position) {
-        positionApplied.lazySet(position);
+        progress.onApplied(position);
     }
 
     /**

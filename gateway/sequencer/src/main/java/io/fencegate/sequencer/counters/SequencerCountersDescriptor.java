@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.counters;
 
+import io.fencegate.cluster.maintenance.MaintenanceCounters;
 import io.fencegate.core.grant.LeaseLimit;
 import org.agrona.DirectBuffer;
 
@@ -69,37 +70,37 @@ public final class SequencerCountersDescriptor {
     public static final int LOGINS_REFUSED_TYPE_ID = 5222;
 
     /** The code of the node's readiness; written by its upkeep, so that it is there when the service is not. */
-    public static final int READINESS_TYPE_ID = 5214;
+    public static final int READINESS_TYPE_ID = MaintenanceCounters.READINESS_TYPE_ID;
 
     /** Position of the newest snapshot of this node, -1 if it has none. */
-    public static final int SNAPSHOT_POSITION_TYPE_ID = 5215;
+    public static final int SNAPSHOT_POSITION_TYPE_ID = MaintenanceCounters.SNAPSHOT_POSITION_TYPE_ID;
 
     /** Snapshots that this node asked for as a leader and did not get. */
-    public static final int SNAPSHOTS_FAILED_TYPE_ID = 5216;
+    public static final int SNAPSHOTS_FAILED_TYPE_ID = MaintenanceCounters.SNAPSHOTS_FAILED_TYPE_ID;
 
     /** Where the log of this node starts: what is below has been purged. */
-    public static final int LOG_START_TYPE_ID = 5217;
+    public static final int LOG_START_TYPE_ID = MaintenanceCounters.LOG_START_TYPE_ID;
 
     /** Members that this node hears, itself included. */
-    public static final int MEMBERS_HEARD_TYPE_ID = 5218;
+    public static final int MEMBERS_HEARD_TYPE_ID = MaintenanceCounters.MEMBERS_HEARD_TYPE_ID;
 
     /** Errors of the node's parts since its start, without warnings; what they were, the node says. */
-    public static final int ERRORS_TYPE_ID = 5219;
+    public static final int ERRORS_TYPE_ID = MaintenanceCounters.ERRORS_TYPE_ID;
 
     /** Messages on the members' stream that were of no member of this cluster. */
-    public static final int STRANGERS_HEARD_TYPE_ID = 5223;
+    public static final int STRANGERS_HEARD_TYPE_ID = MaintenanceCounters.STRANGERS_HEARD_TYPE_ID;
 
     /** The cluster's feature level. */
     public static final int FEATURE_LEVEL_TYPE_ID = 5224;
 
     /** Offset of the member's id in a key. */
-    public static final int MEMBER_ID_OFFSET = 0;
+    public static final int MEMBER_ID_OFFSET = MaintenanceCounters.MEMBER_ID_OFFSET;
 
     /** Offset of the code in a key. */
     public static final int CODE_OFFSET = MEMBER_ID_OFFSET + Integer.BYTES;
 
     /** Length of a key, in bytes. */
-    public static final int KEY_LENGTH = CODE_OFFSET + Integer.BYTES;
+    public static final int KEY_LENGTH = MaintenanceCounters.KEY_LENGTH;
 
     /** Code of the limit of sessions open at once, which is this node's own; all others are a {@link LeaseLimit}'s. */
     public static final int SESSIONS_LIMIT_CODE = 0;

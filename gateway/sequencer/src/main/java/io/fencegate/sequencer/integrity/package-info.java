@@ -1,6 +1,2 @@
-/**
- * Internal: detects damage in a node's log, snapshots and metadata.
- *
- * <p>Only the types marked "Public API" are intended for applications.
- */
+/** Public API: the exception for a damaged sequencer file. */
 package io.fencegate.sequencer.integrity;

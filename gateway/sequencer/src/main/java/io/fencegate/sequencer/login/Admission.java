@@ -1,5 +1,6 @@
 package io.fencegate.sequencer.login;
 
+import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
@@ -18,10 +19,10 @@ import io.fencegate.core.login.Credentials;
  */
 public record Admission(int sessionsMax, Credentials credentials, Principal operator) {
     /** The default session limit. */
-    public static final int SESSIONS_MAX_DEFAULT = 256;
+    public static final int SESSIONS_MAX_DEFAULT = LoginConfig.SESSIONS_MAX_DEFAULT;
 
     /** The highest configurable session limit. */
-    public static final int SESSIONS_MAX_LIMIT = 10_000;
+    public static final int SESSIONS_MAX_LIMIT = LoginConfig.SESSIONS_MAX_LIMIT;
 
     /** No login, with the default session limit. */
     public static final Admission ANONYMOUS = anonymous(SESSIONS_MAX_DEFAULT);
@@ -36,12 +37,8 @@ public record Admission(int sessionsMax, Credentials credentials, Principal oper
      * @throws IllegalArgumentException if the session limit is out of range or a named operator has no credentials
      */
     public Admission {
-        if (sessionsMax < 1 || sessionsMax > SESSIONS_MAX_LIMIT) {
-            throw new IllegalArgumentException("sessionsMax=" + sessionsMax + " must be 1 to " + SESSIONS_MAX_LIMIT);
-        }
-        if (operator.isNamed() && !credentials.book().knows(operator)) {
-            throw new IllegalArgumentException("the operator must have credentials: operator=" + operator.name());
-        }
+        // Validates.
+        new LoginConfig(sessionsMax, credentials, operator);
     }
 
     /**

@@ -1,6 +1,2 @@
-/**
- * Internal: client authentication and session limits.
- *
- * <p>Only the types marked "Public API" are intended for applications.
- */
+/** Public API: the login settings of a sequencer node. */
 package io.fencegate.sequencer.login;

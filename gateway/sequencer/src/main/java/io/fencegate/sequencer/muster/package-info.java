@@ -1,2 +1,2 @@
-/** Internal: the membership checks that decide whether a starting node may join the cluster. */
+/** Internal: the positions of a node's log and snapshots. */
 package io.fencegate.sequencer.muster;

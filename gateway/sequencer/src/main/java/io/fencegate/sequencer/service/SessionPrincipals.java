@@ -1,9 +1,9 @@
 package io.fencegate.sequencer.service;
 
 import io.aeron.cluster.service.ClientSession;
+import io.fencegate.cluster.login.SessionPrincipal;
 import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
-import io.fencegate.sequencer.login.SessionPrincipal;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**

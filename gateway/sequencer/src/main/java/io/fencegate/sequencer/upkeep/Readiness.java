@@ -1,27 +1,29 @@
 package io.fencegate.sequencer.upkeep;
 
+import io.fencegate.cluster.maintenance.NodeState;
+
 /**
  * Public API: whether a sequencer node is serving and, if not, why. The numeric codes are published in a counter and
  * are stable across releases.
  */
 public enum Readiness {
     /** The node is waiting for other members, to confirm that their logs belong to the same cluster. */
-    WAITING(1),
+    WAITING(NodeState.WAITING),
     /** The node has no log and is copying the leader's. */
-    SEEDING(2),
+    SEEDING(NodeState.SEEDING),
     /** The node is in an election or is catching up with the leader. */
-    JOINING(3),
+    JOINING(NodeState.JOINING),
     /** The node is a leader or follower, and its state machine is within the configured lag limits. */
-    READY(4),
+    READY(NodeState.READY),
     /** The state machine lags too far behind the commit position. */
-    LAGGING(5),
+    LAGGING(NodeState.LAGGING),
     /** The state machine is unresponsive or is not applying committed entries. */
-    STUCK(6);
+    STUCK(NodeState.STUCK);
 
     private final int code;
 
-    Readiness(final int code) {
-        this.code = code;
+    Readiness(final NodeState state) {
+        this.code = state.code();
     }
 
     /** {@return the counter value for this state, from 1} */

@@ -1,5 +1,7 @@
 package io.fencegate.sequencer.upkeep;
 
+import io.fencegate.cluster.config.MaintenanceConfig;
+
 /**
  * Public API: the snapshot interval and readiness thresholds of a sequencer node.
  *
@@ -15,20 +17,16 @@ package io.fencegate.sequencer.upkeep;
  */
 public record UpkeepConfig(long snapshotLength, long lagLengthMax, long lagMs, long stuckMs, long silenceMs) {
     /** The default snapshot interval: 64 MiB of log, which takes a few seconds to replay. */
-    public static final long SNAPSHOT_LENGTH_DEFAULT = 64L << 20;
+    public static final long SNAPSHOT_LENGTH_DEFAULT = MaintenanceConfig.SNAPSHOT_LENGTH_DEFAULT;
 
     /** The minimum snapshot interval: 64 KiB of log. */
-    public static final long SNAPSHOT_LENGTH_MIN = 64L << 10;
+    public static final long SNAPSHOT_LENGTH_MIN = MaintenanceConfig.SNAPSHOT_LENGTH_MIN;
 
     /** The maximum snapshot interval: 1 TiB of log. */
-    public static final long SNAPSHOT_LENGTH_MAX = 1L << 40;
-
-    private static final long TICKS_OF_SILENCE = 5;
-    private static final long STUCK_MIN_MS = 100;
-    private static final long SILENCE_MIN_MS = 500;
+    public static final long SNAPSHOT_LENGTH_MAX = MaintenanceConfig.SNAPSHOT_LENGTH_MAX;
 
     /** The defaults: a snapshot every 64 MiB, lagging after 1 s above 1 MiB, stuck after 3 s and silent after 5 s. */
-    public static final UpkeepConfig DEFAULT = new UpkeepConfig(SNAPSHOT_LENGTH_DEFAULT, 1L << 20, 1000, 3000, 5000);
+    public static final UpkeepConfig DEFAULT = of(MaintenanceConfig.DEFAULT);
 
     /**
      * Creates the settings.
@@ -43,20 +41,8 @@ public record UpkeepConfig(long snapshotLength, long lagLengthMax, long lagMs, l
      * @throws IllegalArgumentException if a value is out of range
      */
     public UpkeepConfig {
-        check(
-                snapshotLength >= SNAPSHOT_LENGTH_MIN && snapshotLength <= SNAPSHOT_LENGTH_MAX,
-                "snapshotLength",
-                snapshotLength,
-                SNAPSHOT_LENGTH_MIN + " to " + SNAPSHOT_LENGTH_MAX);
-        check(lagLengthMax >= 1, "lagLengthMax", lagLengthMax, "at least 1");
-        check(lagMs >= 1, "lagMs", lagMs, "at least 1");
-        check(stuckMs >= STUCK_MIN_MS, "stuckMs", stuckMs, "at least " + STUCK_MIN_MS);
-        check(silenceMs >= SILENCE_MIN_MS, "silenceMs", silenceMs, "at least " + SILENCE_MIN_MS);
-    }
-
-    /** Between two messages to the other members, and two looks at log and snapshots. @return in milliseconds */
-    long tickMs() {
-        return silenceMs / TICKS_OF_SILENCE;
+        // Validates.
+        new MaintenanceConfig(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs);
     }
 
     /**
@@ -70,9 +56,8 @@ public record UpkeepConfig(long snapshotLength, long lagLengthMax, long lagMs, l
         return new UpkeepConfig(other, lagLengthMax, lagMs, stuckMs, silenceMs);
     }
 
-    private static void check(final boolean holds, final String name, final long value, final String rule) {
-        if (!holds) {
-            throw new IllegalArgumentException(name + "=" + value + " must be " + rule);
-        }
+    private static UpkeepConfig of(final MaintenanceConfig config) {
+        return new UpkeepConfig(
+                config.snapshotLength(), config.lagLengthMax(), config.lagMs(), config.stuckMs(), config.silenceMs());
     }
 }

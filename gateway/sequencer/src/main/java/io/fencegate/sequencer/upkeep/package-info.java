@@ -1,6 +1,2 @@
-/**
- * Internal: node maintenance, including snapshots, log purging, log copying and readiness.
- *
- * <p>Only the types marked "Public API" are intended for applications.
- */
+/** Public API: the maintenance settings and readiness of a sequencer node. */
 package io.fencegate.sequencer.upkeep;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.cluster.login.SessionPrincipal;
 import io.fencegate.codecs.wire.DeniedDecoder;
 import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.AccessRule;
@@ -13,7 +14,6 @@ import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.egress.AccessPublisher;
-import io.fencegate.sequencer.login.SessionPrincipal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

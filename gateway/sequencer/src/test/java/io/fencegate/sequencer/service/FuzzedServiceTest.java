@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Publication;
+import io.fencegate.cluster.login.SessionPrincipal;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
@@ -14,7 +15,6 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.sequencer.WireCommands;
 import io.fencegate.sequencer.charter.KeyChange;
-import io.fencegate.sequencer.login.SessionPrincipal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -9,6 +9,7 @@ import io.aeron.DirectBufferVector;
 import io.aeron.Publication;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.logbuffer.BufferClaim;
+import io.fencegate.cluster.FailStopService;
 import io.fencegate.codecs.wire.AcquireEncoder;
 import io.fencegate.codecs.wire.DeniedDecoder;
 import io.fencegate.codecs.wire.DescribedDecoder;
@@ -60,9 +61,10 @@ final class ServiceAllocationTest {
                     SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f")),
                     counters,
                     new CounterMirror(0, 20, counters)),
+            "sequencer",
             0,
             (memberId, reason, message, cause) -> fail(message, cause),
-            counters);
+            counters.progress());
     private final Outlet holder = new Outlet(101);
     private final Outlet other = new Outlet(102);
 

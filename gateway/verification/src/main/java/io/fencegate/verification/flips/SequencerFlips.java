@@ -2,13 +2,13 @@ package io.fencegate.verification.flips;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.cluster.integrity.CommitMark;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.NodeStorage;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerNode;
-import io.fencegate.sequencer.integrity.CommitMark;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;

@@ -1,0 +1,420 @@
+package io.fencegate.cluster;
+
+import io.aeron.Aeron;
+import io.aeron.archive.Archive;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ClusterBackup;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.integrity.DamagedDirectoryException;
+import io.fencegate.cluster.maintenance.MaintainedNode;
+import io.fencegate.cluster.maintenance.MaintenanceAgent;
+import io.fencegate.cluster.maintenance.NodeParts;
+import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.cluster.maintenance.ServiceProgress;
+import io.fencegate.cluster.membership.LogPositions;
+import io.fencegate.cluster.membership.Membership;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * One member of an Aeron Cluster running in this process. It starts its own media driver, archive, consensus module,
+ * hosted service and maintenance threads.
+ *
+ * <p>Launch and close it on one thread. Any thread may call the accessors.
+ */
+public final class ClusterNode implements AutoCloseable {
+    private static final long FAREWELL_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
+    private static final long PORT_RELEASE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final int MAINTENANCE_IDLE_MS = 20;
+
+    private final NodeConfig config;
+    private final NodeDirectories directories;
+    private final HostedService hosted;
+    private final ServiceProgress progress;
+    private final NodeListener listener;
+    private final AtomicBoolean isStopped = new AtomicBoolean();
+    private final NodeErrors errors;
+
+    private volatile long clusterId;
+    private NodeContexts contexts;
+    private NodeIdling idleStrategies;
+    private MediaDriver driver;
+    private Archive archive;
+    private volatile ConsensusModule consensusModule;
+    private volatile ClusteredServiceContainer container;
+    private MaintenanceAgent maintenance;
+    private AgentRunner maintenanceRunner;
+
+    private ClusterNode(
+            final NodeConfig config,
+            final NodeDirectories directories,
+            final HostedService hosted,
+            final NodeListener listener) {
+        this.config = config;
+        this.directories = directories;
+        this.hosted = hosted;
+        this.progress = hosted.progress();
+        this.listener = listener;
+        this.errors = new NodeErrors(this::onError);
+    }
+
+    /**
+     * Starts a node without waiting for the other members or for an election. A new cluster forms once all its members
+     * have been launched. Use {@link #state()} to find out when the node is serving.
+     *
+     * @param config the node's configuration
+     * @param service the service to run
+     * @param listener notified when the node fails
+     * @return the running node; the caller must close it
+     * @throws DirectoryInUseException if one of its directories is in use
+     * @throws DamagedDirectoryException if a stored file is corrupt or missing; see {@link #setAside}
+     * @throws IllegalArgumentException if a directory belongs to another member or contains unrelated files
+     * @throws RuntimeException if a component fails to start; those already started are closed
+     */
+    public static ClusterNode launch(
+            final NodeConfig config, final HostedService service, final NodeListener listener) {
+        return launchAll(List.of(config), List.of(service), listener).get(0);
+    }
+
+    /**
+     * Starts several members of one cluster, and throws as {@link #launch} does. If they are all its members, they need
+     * no status exchange before they vote.
+     *
+     * @param configs the nodes' configurations, ordered by member ID
+     * @param services one service for each configuration
+     * @param listener notified when a node fails
+     * @return the running nodes; the caller must close them
+     */
+    public static List<ClusterNode> launchAll(
+            final List<NodeConfig> configs, final List<? extends HostedService> services, final NodeListener listener) {
+        final List<NodeDirectories> directories = new ArrayList<>();
+        final List<ClusterNode> nodes = new ArrayList<>();
+        try {
+            configs.forEach(config -> directories.add(NodeDirectories.take(config)));
+            final boolean isSettled =
+                    configs.size() == configs.get(0).members().size() && NodeDirectories.settle(directories);
+            for (int i = 0; i < configs.size(); i++) {
+                nodes.add(new ClusterNode(configs.get(i), directories.get(i), services.get(i), listener));
+                nodes.get(i).start(isSettled);
+            }
+            return List.copyOf(nodes);
+        } catch (final Throwable t) {
+            Collections.reverse(nodes);
+            CloseHelper.quietCloseAll(nodes);
+            CloseHelper.quietCloseAll(directories);
+            throw t;
+        }
+    }
+
+    /**
+     * Moves a closed node's log, snapshots and votes into {@code raft-aside/}, replacing an earlier copy there. Other
+     * entries of the directory are not touched. At its next launch the node copies the log from the other members.
+     *
+     * @param directory the node's {@link StorageConfig#directory()}
+     * @return the directory that now holds the files
+     * @throws DirectoryInUseException if a node is running there
+     * @throws UncheckedIOException if the files cannot be moved
+     */
+    public static Path setAside(final Path directory) {
+        return NodeDirectories.setAside(directory);
+    }
+
+    /** {@return the ID that all members share for the life of the cluster; 0 until just before the service starts} */
+    public long clusterId() {
+        return clusterId;
+    }
+
+    /** {@return whether the node has failed or is being closed} */
+    public boolean isStopped() {
+        return isStopped.get();
+    }
+
+    /** Wakes the consensus thread, for example after an offer to IPC ingress. Does not allocate. */
+    public void wakeConsensus() {
+        idleStrategies.wakeConsensus();
+    }
+
+    /** Wakes the thread that runs the media driver, after an offer to a UDP publication. Does not allocate. */
+    public void wakeDriver() {
+        idleStrategies.wakeDriver();
+    }
+
+    /** {@return this node's member ID, counted from 0} */
+    public int memberId() {
+        return config.memberId();
+    }
+
+    /** {@return whether this node considers itself the leader, which may be out of date during a partition} */
+    public boolean isLeader() {
+        final ConsensusModule module = consensusModule;
+        if (module == null) {
+            return false;
+        }
+        final AtomicCounter role = module.context().clusterNodeRoleCounter();
+        return !role.isClosed() && Cluster.Role.get(role.get()) == Cluster.Role.LEADER;
+    }
+
+    /** {@return the current Raft leadership term, or a negative value before the first term and after closing} */
+    public long leadershipTerm() {
+        final ConsensusModule module = consensusModule;
+        if (module == null) {
+            return Aeron.NULL_VALUE;
+        }
+        final AtomicCounter term = module.context().leadershipTermIdCounter();
+        return term.isClosed() ? Aeron.NULL_VALUE : term.get();
+    }
+
+    /** {@return the result of the node's latest readiness check} */
+    public NodeState state() {
+        return maintenance.readiness();
+    }
+
+    /**
+     * Returns the positions of this node's log and snapshots.
+     *
+     * @return the latest sample, by default at most about a second old
+     */
+    public LogPositions log() {
+        return maintenance.log();
+    }
+
+    /** {@return the number of errors in the node's components since launch, excluding warnings} */
+    public long errors() {
+        return errors.count();
+    }
+
+    /**
+     * Stops the node and releases its directories. If it is the leader, the followers see its log stream end and start
+     * an election without waiting for a timeout.
+     */
+    @Override
+    public void close() {
+        isStopped.set(true);
+        // It may be starting the others.
+        CloseHelper.close(maintenanceRunner);
+        final boolean hasFollowers =
+                consensusModule != null && isLeader() && config.members().size() > 1;
+        CloseHelper.closeAll(
+                container, consensusModule, idleStrategies, hasFollowers ? ClusterNode::awaitFarewell : null);
+        CloseHelper.closeAll(archive, driver, this::recordProgress, directories);
+    }
+
+    /** A settled node takes part at once; another hears its members first. */
+    private void start(final boolean isSettled) {
+        contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
+        idleStrategies = NodeIdling.of(config);
+        driver = MediaDriver.launch(idleStrategies.driver(contexts.driver(() -> onLost("media driver"))));
+        archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
+        hosted.onDriverLaunched(this);
+        idleStrategies.useSignalOf(hosted);
+        maintenance = newMaintenanceAgent();
+        maintenanceRunner =
+                new AgentRunner(new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS), errors, null, maintenance);
+        if (isSettled) {
+            maintenance.onStarted(startConsensus());
+        }
+        AgentRunner.startOnThread(maintenanceRunner, contexts.named(ClusterThread.MAINTENANCE));
+    }
+
+    /** The driver tells the end of a log with its next heartbeat for that log. */
+    private static void awaitFarewell() {
+        final long deadlineNs = System.nanoTime() + FAREWELL_NS;
+        for (long leftNs = FAREWELL_NS; leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
+    }
+
+    private MaintenanceAgent newMaintenanceAgent() {
+        final Aeron aeron = Aeron.connect(contexts.maintenance());
+        try {
+            return new MaintenanceAgent(
+                    new MaintainedNode(
+                            config.role().name(),
+                            config.memberId(),
+                            MemberAddress.consensusEndpoints(config.members()),
+                            directories.cluster().toPath(),
+                            config.storage().fileSyncLevel(),
+                            config.maintenance()),
+                    aeron,
+                    AeronArchive.connect(contexts.maintenanceArchive(aeron)),
+                    contexts.clock(),
+                    hosted,
+                    new Parts(),
+                    errors);
+        } catch (final Throwable t) {
+            CloseHelper.quietClose(aeron);
+            throw t;
+        }
+    }
+
+    private ConsensusModule.Context startConsensus() {
+        clusterId = Membership.read(directories.cluster().toPath()).clusterId();
+        final ConsensusModule.Context context =
+                idleStrategies.consensus(contexts.consensusModule(() -> onLost("consensus module")));
+        hosted.configure(context);
+        consensusModule = ConsensusModule.launch(context);
+        container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
+                new FailStopService(
+                        hosted.service(), config.role().name(), config.memberId(), this::onStopped, progress),
+                () -> onLost("service container"))));
+        outlastPauses(container.context().aeron().context());
+        return consensusModule.context();
+    }
+
+    /**
+     * Only the service reads images on another thread than its conductor's. Closed ones stay mapped for longer than any
+     * pause that the node survives.
+     */
+    private static void outlastPauses(final Aeron.Context service) {
+        service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
+    }
+
+    private void recordProgress() {
+        if (consensusModule != null) {
+            try {
+                directories.recordProgress(maintenance.log());
+            } catch (final CorruptFileException | UncheckedIOException e) {
+                // The running node works from memory. The next start decides, when no file is being written.
+                errors.onError(e);
+            }
+        }
+    }
+
+    private void onDamagedFrame() {
+        onStopped(
+                config.memberId(),
+                Reason.FILE_DAMAGED,
+                "member " + config.memberId() + " cannot replay a recording",
+                new CorruptFileException(
+                        directories.archive().toPath(),
+                        "checksum mismatch in a segment (restart the node to identify the file)"));
+    }
+
+    private void onLost(final String part) {
+        onStopped(
+                config.memberId(),
+                Reason.COMPONENT_LOST,
+                "a component of the " + config.role().name() + " node terminated: member=" + config.memberId()
+                        + " part=" + part,
+                null);
+    }
+
+    private void onStopped(final int memberId, final Reason reason, final String fact, final Throwable cause) {
+        if (isStopped.compareAndSet(false, true)) {
+            listener.onStopped(memberId, reason, fact, cause);
+        }
+    }
+
+    /** What goes wrong while it ends is nothing to mend. */
+    private void onError(final String fact) {
+        if (!isStopped.get()) {
+            tell("member " + config.memberId() + " " + fact);
+        }
+    }
+
+    private void tell(final String fact) {
+        listener.onProgress(config.memberId(), fact);
+    }
+
+    /** What the maintenance agent starts when it is time. */
+    private final class Parts implements NodeParts {
+        private boolean hasCopied;
+
+        /** The driver closes the copy's socket at its next timer, and catching up binds the same port. */
+        private void awaitCatchupPort() {
+            final MemberAddress self = config.self();
+            final long deadlineNs = System.nanoTime() + PORT_RELEASE_NS;
+            while (!isStopped.get() && deadlineNs - System.nanoTime() > 0) {
+                try {
+                    new DatagramSocket(new InetSocketAddress(self.host(), self.catchupPort())).close();
+                    return;
+                } catch (final IOException stillBound) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MAINTENANCE_IDLE_MS));
+                }
+            }
+        }
+
+        @Override
+        public ConsensusModule.Context startConsensus() {
+            try {
+                if (hasCopied) {
+                    awaitCatchupPort();
+                }
+                return ClusterNode.this.startConsensus();
+            } catch (final RuntimeException e) {
+                onStopped(
+                        config.memberId(),
+                        Reason.COMPONENT_LOST,
+                        "the " + config.role().name() + " node failed to start: member=" + config.memberId() + " cause="
+                                + e,
+                        e);
+                throw new AgentTerminationException(e);
+            }
+        }
+
+        @Override
+        public ClusterBackup startCopy() {
+            hasCopied = true;
+            return ClusterBackup.launch(contexts.copy(() -> onLost("log copy")));
+        }
+
+        @Override
+        public ServiceProgress progress() {
+            return progress;
+        }
+
+        @Override
+        public long errors() {
+            return errors.count();
+        }
+
+        @Override
+        public void onTick() {
+            recordProgress();
+        }
+
+        @Override
+        public void onRefused(final String fact) {
+            onStopped(config.memberId(), Reason.CONFIGURATION, "member " + config.memberId() + " " + fact, null);
+        }
+
+        @Override
+        public void onOutdated(final String fact) {
+            onStopped(config.memberId(), Reason.DIRECTORY_OUTDATED, "member " + config.memberId() + " " + fact, null);
+        }
+
+        @Override
+        public void onEnded() {
+            onLost("upkeep");
+        }
+
+        @Override
+        public void onProgress(final String fact) {
+            tell(fact);
+        }
+    }
+}

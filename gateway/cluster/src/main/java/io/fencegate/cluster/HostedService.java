@@ -1,0 +1,48 @@
+package io.fencegate.cluster;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.security.AuthenticatorSupplier;
+import io.fencegate.cluster.maintenance.ServiceHooks;
+import io.fencegate.cluster.maintenance.ServiceProgress;
+import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.idle.WakeSignal;
+
+/** The service that a {@link ClusterNode} runs. The node calls each method declared here at most once. */
+public interface HostedService extends ServiceHooks {
+    /**
+     * Returns the replicated service. Anything that it throws stops the node. Its {@code onStart} may block, and the node
+     * does not vote until it returns; it should give up once {@link ClusterNode#isStopped()}.
+     */
+    ClusteredService service();
+
+    /** {@return the authenticators of sessions; they must accept negative session IDs, which are members copying the log} */
+    AuthenticatorSupplier authenticators();
+
+    /**
+     * Called by the launching thread once the media driver runs, before the service is started.
+     *
+     * @param node the starting node; keep it for {@link ClusterNode#clusterId()} and the wake-up methods
+     */
+    default void onDriverLaunched(final ClusterNode node) {
+        // A service that only uses the log needs nothing from its node.
+    }
+
+    /**
+     * Returns the signal on which the service thread sleeps under the idle policy {@code WAKE}. Called after
+     * {@link #onDriverLaunched}. The node wakes it until it is closed, and does not close it.
+     */
+    default WakeSignal serviceSignal() {
+        return new ParkSignal();
+    }
+
+    /** Changes the consensus module's context, after the node has filled it in and just before it is launched. */
+    default void configure(final ConsensusModule.Context context) {
+        // The node's settings are complete.
+    }
+
+    /** {@return where the node records the service's progress} */
+    default ServiceProgress progress() {
+        return new ServiceProgress();
+    }
+}

@@ -1,0 +1,236 @@
+package io.fencegate.cluster;
+
+import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ClusterBackup;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.aeron.security.AuthenticatorSupplier;
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.driver.MemberNames;
+import io.fencegate.cluster.driver.SoundReceiveEndpoint;
+import io.fencegate.cluster.integrity.FrameChecksum;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.agrona.ErrorHandler;
+import org.agrona.SemanticVersion;
+import org.agrona.concurrent.NoOpLock;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * Turns the configuration of a node into what Aeron wants to know for each of its four parts. They share one clock, and
+ * a thread each.
+ *
+ * <p>One thread.
+ */
+final class NodeContexts {
+    /** Members refuse to follow a leader of another major version. */
+    static final int APP_VERSION = SemanticVersion.compose(0, 1, 0);
+
+    private static final int TERM_LENGTH_LOG = 1024 * 1024;
+    private static final int TERM_LENGTH = 128 * 1024;
+
+    /** So much of a snapshot is written, and synced, at once: commands wait until all of it is. */
+    private static final int TERM_LENGTH_SNAPSHOT = 1024 * 1024;
+
+    private static final long COPY_COOL_DOWN_MS = 200;
+    private static final long COPY_RESPONSE_TIMEOUT_MS = 1000;
+    private static final String UDP = "aeron:udp?term-length=" + TERM_LENGTH;
+
+    /**
+     * What is said here goes before what a client says: how long its last words wait for it is not its choice, nor is an
+     * interface, whose name Aeron looks up by itself. The wildcard address binds IPv6 sockets too.
+     */
+    private static final String EGRESS = UDP + "|linger=5s|interface=0.0.0.0";
+
+    private final NodeConfig config;
+    private final NodeDirectories directories;
+    private final AuthenticatorSupplier authenticators;
+    private final ErrorHandler errorHandler;
+    private final MonotonicClock clock = new MonotonicClock();
+    private final String aeronDirectory;
+
+    NodeContexts(
+            final NodeConfig config,
+            final NodeDirectories directories,
+            final AuthenticatorSupplier authenticators,
+            final ErrorHandler errorHandler) {
+        this.config = config;
+        this.directories = directories;
+        this.authenticators = authenticators;
+        this.errorHandler = errorHandler;
+        aeronDirectory = config.storage().aeronDirectory().toString();
+    }
+
+    MediaDriver.Context driver(final Runnable terminationHook) {
+        return SoundReceiveEndpoint.with(new MediaDriver.Context())
+                .aeronDirectoryName(aeronDirectory)
+                .dirDeleteOnStart(true)
+                .dirDeleteOnShutdown(true)
+                .threadingMode(ThreadingMode.SHARED)
+                .nameResolver(new MemberNames(
+                        config.members().stream().map(MemberAddress::host).toList()))
+                .asyncExecutorThreadFactory(named(ClusterThread.LOOKUP))
+                .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
+                .termBufferSparseFile(true)
+                .publicationTermBufferLength(TERM_LENGTH)
+                .ipcTermBufferLength(TERM_LENGTH)
+                .epochClock(clock)
+                .sharedThreadFactory(named(ClusterThread.DRIVER))
+                .errorHandler(errorHandler)
+                .terminationHook(terminationHook);
+    }
+
+    Archive.Context archive(final Runnable onDamagedFrame) {
+        return new Archive.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .archiveDir(directories.archive())
+                .markFileDir(directories.run())
+                .controlChannel(archiveChannel())
+                .controlTermBufferLength(TERM_LENGTH)
+                .replicationChannel(archiveChannel())
+                .archiveClientContext(new AeronArchive.Context().controlResponseChannel(archiveChannel()))
+                .recordingEventsEnabled(false)
+                .threadingMode(ArchiveThreadingMode.SHARED)
+                .segmentFileLength(config.storage().segmentLength())
+                .fileSyncLevel(config.storage().fileSyncLevel())
+                .catalogFileSyncLevel(config.storage().fileSyncLevel())
+                .recordChecksum(FrameChecksum.recording())
+                .replayChecksum(FrameChecksum.replay(onDamagedFrame))
+                .epochClock(clock)
+                .threadFactory(named(ClusterThread.ARCHIVE))
+                .errorHandler(errorHandler);
+    }
+
+    ConsensusModule.Context consensusModule(final Runnable terminationHook) {
+        final ClusterTimings timings = config.timings();
+        return new ConsensusModule.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .clusterDir(directories.cluster())
+                .markFileDir(directories.run())
+                .clusterMemberId(config.memberId())
+                .clusterMembers(MemberAddress.clusterMembers(config.members()))
+                .ingressChannel(UDP)
+                .egressChannel(EGRESS)
+                .logChannel(logChannel())
+                .replicationChannel(archiveChannel())
+                .appVersion(APP_VERSION)
+                .fileSyncLevel(config.storage().fileSyncLevel())
+                .authenticatorSupplier(authenticators)
+                .sessionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.sessionTimeoutMs()))
+                .leaderHeartbeatIntervalNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatIntervalMs()))
+                .leaderHeartbeatTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatTimeoutMs()))
+                .electionTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.electionTimeoutMs()))
+                .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(timings.heartbeatIntervalMs()))
+                .startupCanvassTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.startupCanvassMs()))
+                .clusterClock(clock)
+                .epochClock(clock)
+                .threadFactory(named(ClusterThread.CONSENSUS))
+                .errorHandler(errorHandler)
+                .terminationHook(terminationHook);
+    }
+
+    ClusteredServiceContainer.Context container(final ClusteredService service, final Runnable terminationHook) {
+        return new ClusteredServiceContainer.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .clusterDir(directories.cluster())
+                .markFileDir(directories.run())
+                .clusteredService(service)
+                .snapshotChannel("aeron:ipc?alias=snapshot|term-length=" + TERM_LENGTH_SNAPSHOT)
+                .serviceName(config.role().name() + "-" + config.memberId())
+                .appVersion(APP_VERSION)
+                .epochClock(clock)
+                .threadFactory(named(ClusterThread.SERVICE))
+                .errorHandler(errorHandler)
+                .terminationHook(terminationHook);
+    }
+
+    /** A copy of the leader's newest snapshot and of its log from there on. */
+    ClusterBackup.Context copy(final Runnable terminationHook) {
+        final MemberAddress self = config.self();
+        final List<String> others = new ArrayList<>(MemberAddress.consensusEndpoints(config.members()));
+        others.remove(config.memberId());
+        return new ClusterBackup.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .clusterDir(directories.cluster())
+                .markFileDir(new File(directories.run(), "copy"))
+                .clusterConsensusEndpoints(String.join(",", others))
+                .consensusChannel(UDP + "|endpoint=" + self.at(self.consensusPort()))
+                .catchupEndpoint(self.at(self.catchupPort()))
+                .clusterArchiveContext(new AeronArchive.Context()
+                        .controlRequestChannel(UDP)
+                        .controlResponseChannel(UDP + "|endpoint=" + self.at(self.archivePort())))
+                .sourceType(ClusterBackup.SourceType.LEADER)
+                .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
+                .clusterBackupCoolDownIntervalNs(TimeUnit.MILLISECONDS.toNanos(COPY_COOL_DOWN_MS))
+                .clusterBackupResponseTimeoutNs(TimeUnit.MILLISECONDS.toNanos(COPY_RESPONSE_TIMEOUT_MS))
+                .idleStrategySupplier(() -> new SleepingMillisIdleStrategy(1))
+                .epochClock(clock)
+                .threadFactory(named(ClusterThread.COPY))
+                .errorHandler(errorHandler)
+                .terminationHook(terminationHook);
+    }
+
+    /** A session of that client with the node's own archive. */
+    AeronArchive.Context maintenanceArchive(final Aeron aeron) {
+        return new AeronArchive.Context()
+                .aeron(aeron)
+                .ownsAeronClient(false)
+                .controlRequestChannel("aeron:ipc?term-length=" + TERM_LENGTH)
+                .controlResponseChannel("aeron:ipc?term-length=" + TERM_LENGTH)
+                .controlRequestStreamId(AeronArchive.Configuration.localControlStreamId())
+                .lock(NoOpLock.INSTANCE)
+                .errorHandler(errorHandler);
+    }
+
+    /** A client of the node's own driver that is run by its user's thread. */
+    Aeron.Context maintenance() {
+        return new Aeron.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .clientName(config.role().name() + "-" + config.memberId() + "-upkeep")
+                .useConductorAgentInvoker(true)
+                .clientLock(NoOpLock.INSTANCE)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .epochClock(clock)
+                .errorHandler(errorHandler);
+    }
+
+    /** The clock that all parts of the node share. */
+    MonotonicClock clock() {
+        return clock;
+    }
+
+    /** Archive requests, responses and replicated recordings are separate streams on one port, so none is ephemeral. */
+    private String archiveChannel() {
+        return "aeron:udp?endpoint=" + config.self().at(config.self().archivePort());
+    }
+
+    /** A cluster of one needs no network for its log. */
+    private String logChannel() {
+        return config.members().size() == 1
+                ? "aeron:ipc?term-length=" + TERM_LENGTH_LOG
+                : "aeron:udp?term-length=" + TERM_LENGTH_LOG;
+    }
+
+    /** Makes that thread of the node. It takes its name itself: Aeron gives it another before it starts, which tells no node. */
+    ThreadFactory named(final ClusterThread which) {
+        final String name = config.role().threadName(config.memberId(), which);
+        final ThreadFactory threads = config.threading().factories().apply(which);
+        return task -> threads.newThread(() -> {
+            Thread.currentThread().setName(name);
+            task.run();
+        });
+    }
+}

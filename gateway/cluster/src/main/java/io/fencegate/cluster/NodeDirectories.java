@@ -1,0 +1,271 @@
+package io.fencegate.cluster;
+
+import io.aeron.CncFileDescriptor;
+import io.aeron.CommonContext;
+import io.aeron.cluster.RecordingLog;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.integrity.CommitMark;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.integrity.DamagedDirectoryException;
+import io.fencegate.cluster.integrity.DirectoryCheck;
+import io.fencegate.cluster.integrity.MetadataCopy;
+import io.fencegate.cluster.membership.DirectoryState;
+import io.fencegate.cluster.membership.LogPositions;
+import io.fencegate.cluster.membership.Membership;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.agrona.BufferUtil;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+/**
+ * The directories of one node, held by an exclusive lock while it runs. The lock ends with the process, so a node that
+ * was killed starts again at once: the liveness marks of its predecessor are removed.
+ *
+ * <pre>
+ *   directory/node.lock   the lock
+ *            /archive/    the log and the snapshots
+ *            /cluster/    votes, which recording is which, and whose directory this is
+ *            /run/        liveness marks and error logs of the running process; the metadata copy and commit mark
+ *            /raft-aside/ the last archive/, cluster/ and run/ that were set aside
+ *   aeronDirectory/       buffers of the media driver
+ * </pre>
+ *
+ * <p>One thread.
+ */
+final class NodeDirectories implements AutoCloseable {
+    private static final long DRIVER_TIMEOUT_MS = 10_000;
+
+    private final Path directory;
+    private final FileChannel lockFile;
+    private Membership membership;
+    private MetadataCopy metadataCopy;
+    private CommitMark commitMark;
+
+    private NodeDirectories(final Path directory, final FileChannel lockFile) {
+        this.directory = directory;
+        this.lockFile = lockFile;
+    }
+
+    /**
+     * Takes the directories of a node.
+     *
+     * @param config of the node
+     * @return the directories, locked
+     * @throws DirectoryInUseException if another process, or another node of this one, has them
+     * @throws IllegalArgumentException if they are another member's, or are not whole
+     * @throws UncheckedIOException if they can not be made
+     */
+    static NodeDirectories take(final NodeConfig config) {
+        final Path directory = config.storage().directory();
+        FileChannel lockFile = null;
+        try {
+            Files.createDirectories(directory);
+            lockFile = openLockFile(directory);
+            lock(lockFile, directory);
+            checkAeronDirectory(config.storage().aeronDirectory());
+            final NodeDirectories directories = new NodeDirectories(directory, lockFile);
+
+            directories.membership = directories.claim(
+                    config.role().name(), config.memberId(), config.members().size());
+            directories.verify(config.storage().fileSyncLevel() > 0);
+            return directories;
+        } catch (final IOException e) {
+            CloseHelper.quietClose(lockFile);
+            throw new UncheckedIOException("cannot use the node directory: directory=" + directory, e);
+        } catch (final RuntimeException e) {
+            CloseHelper.quietClose(lockFile);
+            throw e;
+        }
+    }
+
+    /**
+     * Founds a cluster whose nodes are all in this process and have no log yet.
+     *
+     * @param all the directories of all its nodes
+     * @return whether all are of one cluster, so that none has to hear the others before it takes part
+     */
+    static boolean settle(final List<NodeDirectories> all) {
+        if (all.stream().allMatch(one -> one.membership.state() == DirectoryState.EMPTY)) {
+            final List<Long> founders =
+                    all.stream().map(one -> one.membership.incarnation()).toList();
+            all.forEach(one -> one.keep(one.membership.with(DirectoryState.MEMBER, founders)));
+        }
+        final List<Long> founders = all.get(0).membership.founders();
+        return all.stream()
+                .allMatch(one -> one.membership.state() == DirectoryState.MEMBER
+                        && one.membership.founders().equals(founders));
+    }
+
+    /** Implements {@link ClusterNode#setAside}. */
+    static Path setAside(final Path directory) {
+        final Path aside = directory.resolve("raft-aside");
+        try (FileChannel lockFile = openLockFile(directory)) {
+            lock(lockFile, directory);
+            IoUtil.delete(aside.toFile(), false);
+            Files.createDirectories(aside);
+            // The membership goes first: after a crash, what remains is never taken for a member's directory.
+            for (final String name : List.of("cluster", "archive", "run")) {
+                if (Files.exists(directory.resolve(name))) {
+                    Files.move(directory.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                }
+            }
+            try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
+                entries.force(true);
+            }
+            return aside;
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot set the Raft directory aside: directory=" + directory, e);
+        }
+    }
+
+    File archive() {
+        return directory.resolve("archive").toFile();
+    }
+
+    File cluster() {
+        return directory.resolve("cluster").toFile();
+    }
+
+    File run() {
+        return directory.resolve("run").toFile();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.close(lockFile);
+    }
+
+    /** Records what the next start checks the files against. Only once the consensus module has created them. */
+    void recordProgress(final LogPositions log) {
+        try {
+            commitMark.update(Math.min(log.committed(), log.end()));
+            metadataCopy.update(log.end());
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot record the node's progress: directory=" + run(), e);
+        }
+    }
+
+    /** Copy and mark are under run/ because older nodes empty it at start: a rollback leaves no stale ones. */
+    private void verify(final boolean isSynced) throws IOException {
+        final Path run = Files.createDirectories(run().toPath());
+        final boolean isMember = membership.state() == DirectoryState.MEMBER;
+        if (isMember) {
+            DirectoryCheck.verify(archive().toPath(), cluster().toPath(), run);
+        }
+        final Set<String> kept = isMember ? Set.of(MetadataCopy.FILE_NAME, CommitMark.FILE_NAME) : Set.of();
+        try (Stream<Path> files = Files.list(run)) {
+            files.map(Path::toFile)
+                    .filter(file -> !kept.contains(file.getName()))
+                    .forEach(file -> IoUtil.delete(file, true));
+        }
+        metadataCopy = new MetadataCopy(cluster().toPath(), run);
+        commitMark = new CommitMark(run, isSynced);
+    }
+
+    /** Whose directory it is, and what it is worth. */
+    private Membership claim(final String role, final int memberId, final int members) {
+        final Membership found = Membership.read(cluster().toPath());
+        final boolean hasLog = new File(cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).length() > 0;
+        final boolean hasArchive = new File(archive(), "archive.catalog").exists();
+        if (found == null) {
+            return claimUnnamed(memberId, members, hasLog, hasArchive);
+        }
+        if (found.memberId() != memberId || found.members() != members) {
+            throw new IllegalArgumentException("the directory belongs to another member: directory=" + directory
+                    + " is member " + found.memberId() + " of " + found.members() + ", but this node is member "
+                    + memberId + " of " + members + "; check --node, --dir and " + role + ".members");
+        }
+        if (found.state() == DirectoryState.SEEDING) {
+            IoUtil.delete(archive(), true);
+            IoUtil.delete(cluster(), true);
+            return keep(found.with(DirectoryState.EMPTY, Membership.nobody(members)));
+        }
+        if (hasLog && !archive().exists()) {
+            throw new DamagedDirectoryException("archive/ is missing, but cluster/ lists recordings: directory="
+                    + directory + "; restore archive/, or move the directory away so that the node copies the log"
+                    + " from the other members");
+        }
+        return found;
+    }
+
+    private Membership claimUnnamed(
+            final int memberId, final int members, final boolean hasLog, final boolean hasArchive) {
+        if (!hasLog && hasArchive) {
+            throw new DamagedDirectoryException("archive/ has recordings, but cluster/ has no recording log: directory="
+                    + directory + "; restore cluster/, or move the directory away so that the node copies the log"
+                    + " from the other members");
+        }
+        if (hasLog && new File(run(), MetadataCopy.FILE_NAME).exists()) {
+            throw new CorruptFileException(cluster().toPath().resolve(Membership.FILE_NAME), "missing");
+        }
+        final Membership fresh = Membership.fresh(memberId, members);
+        return keep(hasLog ? fresh.with(DirectoryState.MEMBER, fresh.founders()) : fresh);
+    }
+
+    private Membership keep(final Membership now) {
+        now.write(cluster().toPath());
+        membership = now;
+        return now;
+    }
+
+    private static FileChannel openLockFile(final Path directory) throws IOException {
+        return FileChannel.open(directory.resolve("node.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    private static void lock(final FileChannel lockFile, final Path directory) throws IOException {
+        FileLock lock = null;
+        try {
+            lock = lockFile.tryLock();
+        } catch (final OverlappingFileLockException e) {
+            throw new DirectoryInUseException(
+                    "the directory is in use by another node in this process: directory=" + directory);
+        }
+        if (lock == null) {
+            throw new DirectoryInUseException("the directory is in use by another process: directory=" + directory);
+        }
+    }
+
+    private static void checkAeronDirectory(final Path aeronDirectory) {
+        final File directory = aeronDirectory.toFile();
+        final String[] names = directory.list();
+        if (names == null || names.length == 0) {
+            return;
+        }
+        final File cncFile = new File(directory, CncFileDescriptor.CNC_FILE);
+        if (!cncFile.exists()) {
+            throw new IllegalArgumentException(
+                    "aeronDirectory contains unrelated files and would be emptied at start-up: aeronDirectory="
+                            + aeronDirectory + "; choose an empty directory");
+        }
+        if (cncFile.length() > CncFileDescriptor.META_DATA_LENGTH) {
+            checkNoDriverLives(aeronDirectory, cncFile);
+        }
+    }
+
+    private static void checkNoDriverLives(final Path aeronDirectory, final File cncFile) {
+        final MappedByteBuffer cnc = IoUtil.mapExistingFile(cncFile, "CnC file");
+        try {
+            final long pid = CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc));
+            final boolean isProcessAlive = ProcessHandle.of(pid).isPresent();
+            if (isProcessAlive && CommonContext.isDriverActive(DRIVER_TIMEOUT_MS, fact -> {}, cnc)) {
+                throw new DirectoryInUseException("the directory is in use by another media driver: aeronDirectory="
+                        + aeronDirectory + " pid=" + pid);
+            }
+        } finally {
+            BufferUtil.free(cnc);
+        }
+    }
+}

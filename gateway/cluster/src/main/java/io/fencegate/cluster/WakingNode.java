@@ -1,0 +1,159 @@
+package io.fencegate.cluster;
+
+import io.aeron.archive.Archive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.MediaDriver;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.codecs.idle.ParkSignal;
+import io.fencegate.codecs.idle.WakeIdleStrategy;
+import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import java.util.function.UnaryOperator;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * {@link IdlePolicy#WAKE}: each thread of a node sleeps until the one before it has work for it.
+ *
+ * <pre>
+ *   consensus   woken by the datagram; receives it and appends it to the log
+ *   archive     records the entry
+ *   consensus   commits it
+ *   service     decides, and sends the response
+ * </pre>
+ *
+ * <p>The driver's own thread works during elections and snapshots, when the consensus module blocks on the driver. The archive
+ * always runs on its own thread: Aeron requires that, and a slow disk then delays no heartbeat.
+ */
+final class WakingNode implements NodeIdling {
+
+    private final ParkSignal archiveSignal = new ParkSignal();
+    private final Doorbell consensusSignal = new Doorbell();
+    private final LocalDriver driver;
+    private final UnaryOperator<IdleStrategy> decorator;
+
+    /** Set before the consensus and service threads start. */
+    private WakeSignal serviceSignal;
+
+    /** Used by the consensus thread only. */
+    private long commitPositionAnnounced;
+
+    WakingNode(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
+        this.decorator = decorator;
+        driver = new LocalDriver(config.storage().aeronDirectory().toString());
+        driver.addWatcher(consensusSignal);
+    }
+
+    @Override
+    public MediaDriver.Context driver(final MediaDriver.Context context) {
+        WakingDriver.configure(context, driver);
+        return context.sharedIdleStrategy(decorator.apply(context.sharedIdleStrategy()));
+    }
+
+    @Override
+    public Archive.Context archive(final Archive.Context context) {
+        final IdleStrategy idle = new WakeIdleStrategy(archiveSignal, 0);
+        final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
+            if (workCount > 0) {
+                consensusSignal.wake();
+                wakeDriverIfAlone();
+            }
+            idle.idle(workCount);
+        });
+        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+    }
+
+    @Override
+    public ConsensusModule.Context consensus(final ConsensusModule.Context context) {
+        final WakeIdleStrategy idle = new WakeIdleStrategy(consensusSignal, WakeIdleStrategy.SPIN_NS);
+        final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
+            if (isSteady(context)) {
+                idle.sleepAtMost(WakeIdleStrategy.SLEEP_MAX_MS).idle(workCount + runOthers(context, workCount));
+            } else {
+                wakeOthers();
+                idle.sleepAtMost(1).idle(workCount);
+            }
+        });
+        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+    }
+
+    @Override
+    public ClusteredServiceContainer.Context service(final ClusteredServiceContainer.Context context) {
+        final IdleStrategy idle = new WakeIdleStrategy(serviceSignal, 0);
+        final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
+            if (workCount > 0 && !driver.tryFlush()) {
+                consensusSignal.wake();
+            }
+            idle.idle(workCount);
+        });
+        return context.idleStrategySupplier(() -> decorator.apply(strategy));
+    }
+
+    @Override
+    public void useSignalOf(final HostedService service) {
+        serviceSignal = service.serviceSignal();
+    }
+
+    @Override
+    public void wakeConsensus() {
+        consensusSignal.wake();
+    }
+
+    @Override
+    public void wakeDriver() {
+        consensusSignal.wake();
+        wakeDriverIfAlone();
+    }
+
+    @Override
+    public void close() {
+        driver.removeWatcher(consensusSignal);
+        driver.handBack();
+        consensusSignal.close();
+    }
+
+    /** The counters are in memory that the Aeron client unmaps when it closes, which happens on this thread. */
+    private static boolean isSteady(final ConsensusModule.Context context) {
+        return !context.aeron().isClosed()
+                && context.electionStateCounter().get() == ElectionState.CLOSED.code()
+                && context.moduleStateCounter().get() == ConsensusModule.State.ACTIVE.code();
+    }
+
+    private int runOthers(final ConsensusModule.Context context, final int consensusWork) {
+
+        consensusSignal.watchSockets(true);
+        final long commitPosition = context.commitPositionCounter().get();
+        if (commitPosition != commitPositionAnnounced) {
+            commitPositionAnnounced = commitPosition;
+            serviceSignal.wake();
+        }
+        if (consensusWork > 0) {
+            archiveSignal.wake();
+        }
+        final int driverWork = driver.poll();
+        if (driverWork > 0 && context.clusterNodeRoleCounter().get() != Cluster.Role.LEADER.code()) {
+            // A follower's archive records the log straight from the network.
+            archiveSignal.wake();
+        }
+        return driverWork;
+    }
+
+    private void wakeOthers() {
+        consensusSignal.watchSockets(false);
+        driver.handBack();
+        archiveSignal.wake();
+        serviceSignal.wake();
+    }
+
+    private void wakeDriverIfAlone() {
+        if (!driver.isPolled()) {
+            driver.wake();
+        }
+    }
+}

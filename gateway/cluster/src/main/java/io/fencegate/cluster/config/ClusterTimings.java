@@ -1,0 +1,51 @@
+package io.fencegate.cluster.config;
+
+/**
+ * The intervals and timeouts of a cluster node, in milliseconds. They affect recovery time but not safety.
+ *
+ * <p>Immutable.
+ *
+ * @param heartbeatIntervalMs the interval between leader heartbeats, at least 1
+ * @param heartbeatTimeoutMs the time after which a silent leader is replaced, at least twice the heartbeat interval
+ * @param electionTimeoutMs the time after which a candidate retries, at least 1
+ * @param startupCanvassMs how long a starting node waits for all members before a majority suffices, at least twice the
+ *     heartbeat timeout
+ * @param sessionTimeoutMs the time after which a silent client's session is closed, at least 1000
+ */
+public record ClusterTimings(
+        long heartbeatIntervalMs,
+        long heartbeatTimeoutMs,
+        long electionTimeoutMs,
+        long startupCanvassMs,
+        long sessionTimeoutMs) {
+    /**
+     * Validates the values.
+     *
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public ClusterTimings {
+        Ranges.check(heartbeatIntervalMs >= 1, "heartbeatIntervalMs", heartbeatIntervalMs, "at least 1");
+        Ranges.check(
+                heartbeatTimeoutMs >= 2 * heartbeatIntervalMs,
+                "heartbeatTimeoutMs",
+                heartbeatTimeoutMs,
+                "at least twice heartbeatIntervalMs=" + heartbeatIntervalMs);
+        Ranges.check(electionTimeoutMs >= 1, "electionTimeoutMs", electionTimeoutMs, "at least 1");
+        Ranges.check(
+                startupCanvassMs >= 2 * heartbeatTimeoutMs,
+                "startupCanvassMs",
+                startupCanvassMs,
+                "at least twice heartbeatTimeoutMs=" + heartbeatTimeoutMs);
+        Ranges.check(sessionTimeoutMs >= 1000, "sessionTimeoutMs", sessionTimeoutMs, "at least 1000");
+    }
+
+    /** {@return the defaults for nodes on separate hosts, with a 5 s heartbeat timeout} */
+    public static ClusterTimings deployed() {
+        return new ClusterTimings(200, 5000, 1000, 10_000, 10_000);
+    }
+
+    /** {@return the defaults for nodes in one process, with a 2 s heartbeat timeout} */
+    public static ClusterTimings embedded() {
+        return new ClusterTimings(100, 2000, 500, 4000, 10_000);
+    }
+}

@@ -1,0 +1,90 @@
+package io.fencegate.cluster.config;
+
+import java.util.List;
+import java.util.StringJoiner;
+
+/**
+ * The host and five UDP ports of a cluster member. Clients use the ingress port. The others carry traffic between
+ * members and belong on a private network.
+ *
+ * <p>Immutable.
+ *
+ * @param host a host name or address that all members and clients can resolve
+ * @param ingressPort the port for client commands; not bound if the service uses IPC ingress
+ * @param consensusPort the port for votes and heartbeats
+ * @param logPort the port on which a follower receives the log
+ * @param catchupPort the port for follower catch-up
+ * @param archivePort the port for archive control and log replication
+ */
+public record MemberAddress(
+        String host, int ingressPort, int consensusPort, int logPort, int catchupPort, int archivePort) {
+    private static final int PORT_MAX = 65_535;
+
+    /**
+     * Validates the values.
+     *
+     * @throws IllegalArgumentException if the host is malformed, a port is outside 1 to 65535, or two ports are equal
+     */
+    public MemberAddress {
+        if (host == null || host.isEmpty() || !host.chars().allMatch(MemberAddress::isOfHost)) {
+            throw new IllegalArgumentException("invalid host name or address: host=" + host);
+        }
+        final int[] ports = {ingressPort, consensusPort, logPort, catchupPort, archivePort};
+        for (int i = 0; i < ports.length; i++) {
+            if (ports[i] < 1 || ports[i] > PORT_MAX) {
+                throw new IllegalArgumentException("port must be 1 to " + PORT_MAX + ": port=" + ports[i]);
+            }
+            for (int j = 0; j < i; j++) {
+                if (ports[i] == ports[j]) {
+                    throw new IllegalArgumentException("a member's ports must all differ: port=" + ports[i]);
+                }
+            }
+        }
+    }
+
+    /**
+     * Formats the ingress endpoints for a client.
+     *
+     * @param members all members, ordered by member ID
+     * @return a list of the form {@code 0=host:port,1=host:port}
+     */
+    public static String ingressEndpoints(final List<MemberAddress> members) {
+        final StringJoiner endpoints = new StringJoiner(",");
+        for (int i = 0; i < members.size(); i++) {
+            endpoints.add(i + "=" + members.get(i).at(members.get(i).ingressPort));
+        }
+        return endpoints.toString();
+    }
+
+    /** Where the members talk to each other. @return {@code host:port} of each, in the order of their ids */
+    public static List<String> consensusEndpoints(final List<MemberAddress> members) {
+        return members.stream().map(member -> member.at(member.consensusPort)).toList();
+    }
+
+    /** The members as Aeron Cluster writes them. */
+    public static String clusterMembers(final List<MemberAddress> members) {
+        final StringJoiner clusterMembers = new StringJoiner("|");
+        for (int i = 0; i < members.size(); i++) {
+            final MemberAddress member = members.get(i);
+            clusterMembers.add(new StringJoiner(",")
+                    .add(Integer.toString(i))
+                    .add(member.at(member.ingressPort))
+                    .add(member.at(member.consensusPort))
+                    .add(member.at(member.logPort))
+                    .add(member.at(member.catchupPort))
+                    .add(member.at(member.archivePort))
+                    .toString());
+        }
+        return clusterMembers.toString();
+    }
+
+    /** A port of this host. */
+    public String at(final int port) {
+        final boolean isBareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
+        return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    private static boolean isOfHost(final int c) {
+        return c > ' ' && c < 0x7F && ",|=?/".indexOf(c) < 0;
+    }
+}

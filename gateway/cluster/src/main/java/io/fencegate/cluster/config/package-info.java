@@ -1,0 +1,2 @@
+/** Internal: the configuration of a cluster node. */
+package io.fencegate.cluster.config;

@@ -1,0 +1,150 @@
+package io.fencegate.cluster.driver;
+
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.ByteOrder;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * Receives for a media driver, and drops datagrams whose frames, or {@linkplain IngressMessages messages}, are not as long as they
+ * say, or longer than their stream's terms, and streams whose terms no log should have. Aeron's driver takes the lengths for what
+ * they are: a single false one leads its conductor out of the log, and no publication of any client goes on. What is dropped is
+ * counted with the driver's invalid packets.
+ *
+ * <p>Aeron still trusts its network: who forges whole sequences of sound frames that overlap can lead it astray.
+ *
+ * <p>The driver's receiving thread.
+ */
+public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {
+    private static final int NEVER = -1;
+
+    private final IngressMessages ingress = new IngressMessages();
+    private final TermLengths termLengths = new TermLengths();
+    private final AtomicCounter dropped;
+
+    SoundReceiveEndpoint(
+            final UdpChannel channel,
+            final DataPacketDispatcher dispatcher,
+            final AtomicCounter statusIndicator,
+            final MediaDriver.Context context) {
+        super(channel, dispatcher, statusIndicator, context);
+        dropped = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
+    }
+
+    /**
+     * Lets a driver receive so, unless Aeron's own settings name other endpoints.
+     *
+     * @param context of the driver, which is not launched yet
+     * @return the context
+     */
+    public static MediaDriver.Context with(final MediaDriver.Context context) {
+        return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
+                ? context.receiveChannelEndpointSupplier(SoundReceiveEndpoint::new)
+                : context;
+    }
+
+    @Override
+    public void onSetupMessage(
+            final SetupFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        if (length < SetupFlyweight.HEADER_LENGTH || !termLengths.learn(header)) {
+            dropped.incrementRelease();
+            return;
+        }
+        super.onSetupMessage(header, buffer, length, source, transportIndex);
+    }
+
+    @Override
+    public int onDataPacket(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        final int end = end(buffer, length);
+        final boolean hasPadding = end > length;
+        final int termLength = hasPadding
+                ? termLengths.of(header.streamId(), header.sessionId())
+                : LogBufferDescriptor.TERM_MAX_LENGTH;
+        if (termLength == TermLengths.UNKNOWN) {
+            // All of it is sent again, once the sender has said how long its terms are.
+            sendSetupElicitingStatusMessage(transportIndex, source, header.sessionId(), header.streamId());
+            return 0;
+        }
+        if (end == NEVER || hasPadding && end > termLength - header.termOffset()) {
+            dropped.incrementRelease();
+            return 0;
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    /**
+     * Where the frames of a datagram end, which fill it, each with its header: behind it if there is padding, of which only the header
+     * is sent, at the end. A heartbeat is a header that says it has no length.
+     *
+     * @return {@link #NEVER} if one lies
+     */
+    private int end(final UnsafeBuffer buffer, final int length) {
+        if (length < DataHeaderFlyweight.HEADER_LENGTH) {
+            return NEVER;
+        }
+        if (length == DataHeaderFlyweight.HEADER_LENGTH && frameLength(buffer, 0) == 0) {
+            return length;
+        }
+        int offset = 0;
+        while (offset < length) {
+            final int left = length - offset;
+            if (left < DataHeaderFlyweight.HEADER_LENGTH) {
+                return NEVER;
+            }
+            final int frameLength = frameLength(buffer, offset);
+            final boolean isPadding =
+                    buffer.getShort(offset + HeaderFlyweight.TYPE_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                            == HeaderFlyweight.HDR_TYPE_PAD;
+            if (isPadding && frameLength != DataHeaderFlyweight.HEADER_LENGTH) {
+                return left == DataHeaderFlyweight.HEADER_LENGTH
+                                && frameLength >= DataHeaderFlyweight.HEADER_LENGTH
+                                && frameLength <= LogBufferDescriptor.TERM_MAX_LENGTH
+                        ? offset + frameLength
+                        : NEVER;
+            }
+            if (frameLength < DataHeaderFlyweight.HEADER_LENGTH
+                    || frameLength > left
+                    || !isPadding && !isMessageSound(buffer, offset, frameLength)) {
+                return NEVER;
+            }
+            offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
+        }
+        return length;
+    }
+
+    private boolean isMessageSound(final UnsafeBuffer buffer, final int offset, final int frameLength) {
+        // The first frame says to whom they all go.
+        final int streamId = buffer.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return streamId != IngressMessages.STREAM_ID
+                || ingress.isSound(
+                        buffer,
+                        offset + DataHeaderFlyweight.HEADER_LENGTH,
+                        frameLength - DataHeaderFlyweight.HEADER_LENGTH,
+                        buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET));
+    }
+
+    private static int frameLength(final UnsafeBuffer buffer, final int offset) {
+        return buffer.getInt(offset + HeaderFlyweight.FRAME_LENGTH_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+}

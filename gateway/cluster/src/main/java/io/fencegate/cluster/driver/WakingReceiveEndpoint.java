@@ -1,0 +1,99 @@
+package io.fencegate.cluster.driver;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ReceiveDestinationTransport;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import io.fencegate.codecs.GatewayStreams;
+import io.fencegate.codecs.wakeup.LocalDriver;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A receive endpoint of a driver that sleeps: registers its sockets so that a datagram wakes the driver, and wakes the gateway
+ * when a request arrives.
+ *
+ * <p>Opened and closed by the driver's conductor; the rest runs in the receiver's duty cycle.
+ */
+final class WakingReceiveEndpoint extends SoundReceiveEndpoint {
+    private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
+    private final LocalDriver driver;
+
+    WakingReceiveEndpoint(
+            final UdpChannel channel,
+            final DataPacketDispatcher dispatcher,
+            final AtomicCounter statusIndicator,
+            final MediaDriver.Context context,
+            final LocalDriver driver) {
+        super(channel, dispatcher, statusIndicator, context);
+        this.driver = driver;
+    }
+
+    @Override
+    public void openDatagramChannel(final AtomicCounter statusIndicator) {
+        super.openDatagramChannel(statusIndicator);
+        register(receiveDatagramChannel());
+    }
+
+    @Override
+    public int addDestination(final ReceiveDestinationTransport transport) {
+        register(transport.receiveDatagramChannel());
+        return super.addDestination(transport);
+    }
+
+    @Override
+    public void removeDestination(final int transportIndex) {
+        deregister(destination(transportIndex).receiveDatagramChannel());
+        super.removeDestination(transportIndex);
+    }
+
+    @Override
+    public void close() {
+        sockets.forEach(this::deregister);
+        super.close();
+    }
+
+    @Override
+    public void onSetupMessage(
+            final SetupFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        super.onSetupMessage(header, buffer, length, source, transportIndex);
+        if (header.streamId() == GatewayStreams.REQUESTS_ID) {
+            // Every session begins with a setup message, so this also finds a gateway that was restarted.
+            driver.gateway().connect();
+        }
+    }
+
+    @Override
+    public int onDataPacket(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
+        if (length > DataHeaderFlyweight.HEADER_LENGTH && header.streamId() == GatewayStreams.REQUESTS_ID) {
+            driver.gateway().ring();
+        }
+        return received;
+    }
+
+    private void register(final DatagramChannel socket) {
+        sockets.add(socket);
+        driver.onSocketOpened(socket);
+    }
+
+    private void deregister(final DatagramChannel socket) {
+        sockets.remove(socket);
+        driver.onSocketClosing(socket);
+    }
+}

@@ -1,0 +1,82 @@
+package io.fencegate.cluster.integrity;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * A position that the log is known to have reached. After a kill the catalog has no stop position, and a log that lost
+ * its tail would look whole without this mark.
+ *
+ * <p>Format, little-endian: position (8 bytes), boot (4), CRC-32C. An unsynced log may lose its tail with the power, so
+ * its mark holds a hash of the kernel's boot id and expires with it; a synced log's mark holds 0.
+ *
+ * <p>One thread at a time.
+ */
+public final class CommitMark {
+    /** Name of the file. */
+    public static final String FILE_NAME = "commit.mark";
+
+    private static final int LENGTH = 16;
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private final Path file;
+    private final int boot;
+    private long position;
+
+    /**
+     * Prepares to write marks.
+     *
+     * @param run directory of the file
+     * @param isSynced whether the log is synced before its position advances
+     * @throws IOException if the boot id cannot be read
+     */
+    public CommitMark(final Path run, final boolean isSynced) throws IOException {
+        file = run.resolve(FILE_NAME);
+        boot = isSynced ? 0 : currentBoot();
+    }
+
+    /**
+     * Writes the mark, without syncing it.
+     *
+     * @param committed position that is committed and recorded on this node
+     * @throws IOException if it cannot be written
+     */
+    public void update(final long committed) throws IOException {
+        if (committed > 0 && committed != position) {
+            final ByteBuffer bytes = ByteBuffer.allocate(LENGTH)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .putLong(committed)
+                    .putInt(boot);
+            Files.write(file, StoredBytes.withCrc(bytes), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            position = committed;
+        }
+    }
+
+    /**
+     * Reads the mark.
+     *
+     * @param run directory of the file
+     * @return the position, or 0 if the mark is missing, damaged or expired
+     * @throws IOException if it cannot be read
+     */
+    public static long read(final Path run) throws IOException {
+        final ByteBuffer bytes = StoredBytes.read(run.resolve(FILE_NAME), LENGTH);
+        if (bytes.capacity() != LENGTH || !StoredBytes.endsWithCrc(bytes)) {
+            return 0;
+        }
+        final int written = bytes.getInt(Long.BYTES);
+        return written == 0 || written == currentBoot() ? bytes.getLong(0) : 0;
+    }
+
+    /** Never 0. Without a boot id, the mark expires with the process. */
+    private static int currentBoot() throws IOException {
+        return 1
+                | (Files.isReadable(BOOT_ID)
+                        ? Files.readAllLines(BOOT_ID).hashCode()
+                        : Long.hashCode(ProcessHandle.current().pid() << 1));
+    }
+}

@@ -1,0 +1,57 @@
+package io.fencegate.cluster.integrity;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/** Reads and checks ranges of stored bytes. Any thread. */
+final class StoredBytes {
+    private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
+
+    private StoredBytes() {}
+
+    /** The start of a file, little-endian; empty if the file is missing. */
+    static ByteBuffer read(final Path file, final int lengthMax) throws IOException {
+        if (!Files.exists(file)) {
+            return ByteBuffer.allocate(0);
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return ByteBuffer.wrap(in.readNBytes(lengthMax)).order(ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    static ByteBuffer read(final Path file) throws IOException {
+        return read(file, Integer.MAX_VALUE);
+    }
+
+    static int crc(final ByteBuffer bytes, final int offset, final int length) {
+        final CRC32C crc = new CRC32C();
+        crc.update(bytes.slice(offset, length));
+        return (int) crc.getValue();
+    }
+
+    static boolean isZero(final ByteBuffer bytes, final int from, final int to) {
+        for (int offset = from; offset < to; offset += ZEROS.capacity()) {
+            final int length = Math.min(ZEROS.capacity(), to - offset);
+            if (!bytes.slice(offset, length).equals(ZEROS.slice(0, length))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Fills the last four bytes with the CRC of the others. */
+    static byte[] withCrc(final ByteBuffer bytes) {
+        final int length = bytes.capacity() - Integer.BYTES;
+        return bytes.putInt(length, crc(bytes, 0, length)).array();
+    }
+
+    static boolean endsWithCrc(final ByteBuffer bytes) {
+        final int length = bytes.capacity() - Integer.BYTES;
+        return length > 0 && bytes.getInt(length) == crc(bytes, 0, length);
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: client authentication and session limits. */
+package io.fencegate.cluster.login;

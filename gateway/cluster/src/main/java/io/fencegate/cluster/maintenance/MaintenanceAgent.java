@@ -1,0 +1,320 @@
+package io.fencegate.cluster.maintenance;
+
+import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.NodeStateFile;
+import io.aeron.cluster.client.ClusterException;
+import io.fencegate.cluster.membership.DirectoryState;
+import io.fencegate.cluster.membership.LogPositions;
+import io.fencegate.cluster.membership.MemberStatus;
+import io.fencegate.cluster.membership.Membership;
+import io.fencegate.cluster.membership.MembershipTracker;
+import io.fencegate.cluster.membership.MembershipTracker.Decision;
+import io.fencegate.cluster.membership.MembershipTracker.SeedGoal;
+import io.fencegate.cluster.membership.StatusExchange;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.EpochClock;
+
+/**
+ * Looks after one node, beside the threads that serve: hears and tells the members what they have, lets the node take
+ * part in elections when it may, copies the log for it if it has none, asks for snapshots, purges what nobody needs, and
+ * tells whether the node is ready.
+ *
+ * <p>Its own thread, but where said otherwise.
+ */
+public final class MaintenanceAgent implements Agent {
+    private static final long LOOK_MS = 20;
+    private static final long TICK_IN_MOTION_MS = 100;
+
+    private final MaintainedNode node;
+    private final Aeron aeron;
+    private final EpochClock clock;
+    private final ServiceHooks service;
+    private final NodeParts parts;
+    private final ErrorHandler errorHandler;
+    private final MembershipTracker members;
+    private final StatusExchange exchange;
+    private final LocalLog localLog;
+    private final ReadinessTracker tracker;
+    private final SnapshotTracker snapshots;
+    private final MaintenanceCounters counters;
+    private Membership membership;
+    private ConsensusGauges consensus;
+    private Seeding seeding;
+    private volatile LogPositions extent = LogPositions.NOTHING;
+    private String progress = "";
+    private boolean isRefused;
+    private long strangers;
+    private long nextLookMs;
+    private long nextTickMs;
+    private volatile NodeState readiness = NodeState.WAITING;
+
+    /**
+     * Maintains a node whose driver and archive run.
+     *
+     * @param node of the node
+     * @param aeron client of its own, run by its invoker; closed with the agent
+     * @param archive session of that client; closed with the agent
+     * @param clock of the node
+     * @param service the hosted service
+     * @param parts of the node that are to be started
+     * @param errorHandler told of what failed and is tried again
+     */
+    public MaintenanceAgent(
+            final MaintainedNode node,
+            final Aeron aeron,
+            final AeronArchive archive,
+            final EpochClock clock,
+            final ServiceHooks service,
+            final NodeParts parts,
+            final ErrorHandler errorHandler) {
+        this.node = node;
+        this.aeron = aeron;
+        this.clock = clock;
+        this.service = service;
+        this.parts = parts;
+        this.errorHandler = errorHandler;
+        membership = Membership.read(node.cluster());
+        members = new MembershipTracker(
+                node.role(),
+                node.memberId(),
+                node.endpoints().size(),
+                node.config().silenceMs());
+        exchange = new StatusExchange(
+                aeron, node.memberId(), service.featureLevel(), node.endpoints(), this::onStatus, errorHandler);
+        localLog = new LocalLog(node.cluster().toFile(), archive);
+        tracker = new ReadinessTracker(node.config());
+        snapshots = new SnapshotTracker(node.config().snapshotLength());
+        counters = new MaintenanceCounters(aeron, node.role(), node.memberId());
+    }
+
+    /**
+     * The node takes part already. Before the agent's thread starts.
+     *
+     * @param module context of the running consensus module
+     */
+    public void onStarted(final ConsensusModule.Context module) {
+        consensus = new ConsensusGauges(aeron.countersReader(), module);
+        readiness = NodeState.JOINING;
+    }
+
+    /** Whether the node serves. @return as of the last look; any thread may ask */
+    public NodeState readiness() {
+        return readiness;
+    }
+
+    /** What the node has of the log. @return as of the last tick; any thread may ask */
+    public LogPositions log() {
+        return extent;
+    }
+
+    @Override
+    public int doWork() {
+        final long nowMs = clock.time();
+        int work = aeron.conductorAgentInvoker().invoke();
+        if (aeron.isClosed()) {
+            // As it does once its thread stood still for too long: the counters that are read below are mapped no more.
+            throw new AgentTerminationException("the maintenance agent's Aeron client is closed");
+        }
+        work += exchange.poll();
+        if (nowMs >= nextLookMs) {
+            nextLookMs = nowMs + LOOK_MS;
+            work += look(nowMs);
+        }
+        if (nowMs >= nextTickMs) {
+            nextTickMs = nowMs + TICK_IN_MOTION_MS;
+            work += tick(nowMs);
+        }
+        return work;
+    }
+
+    @Override
+    public void onClose() {
+        parts.onEnded();
+        CloseHelper.closeAll(seeding, exchange, localLog, aeron);
+    }
+
+    @Override
+    public String roleName() {
+        return node.role() + "-upkeep";
+    }
+
+    private void onStatus(final MemberStatus status) {
+        if (membership.state() == DirectoryState.MEMBER && MembershipTracker.isForeign(status, membership.founders())) {
+            strangers++;
+        }
+        members.onStatus(clock.time(), status);
+    }
+
+    private int look(final long nowMs) {
+        return consensus == null ? 0 : show(readinessOfConsensus(nowMs));
+    }
+
+    private NodeState readinessOfConsensus(final long nowMs) {
+        if (!consensus.isJoined() || !service.isBootstrapped()) {
+            return tracker.onJoining(nowMs);
+        }
+        final long committed = Math.max(consensus.committed(), members.committed(nowMs, membership.founders()));
+        return tracker.onJoined(
+                nowMs,
+                committed,
+                parts.progress().positionApplied(),
+                parts.progress().dutyCycles());
+    }
+
+    private int tick(final long nowMs) {
+        service.onMaintenanceTick();
+        parts.onTick();
+        final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();
+        extent = localLog.read(consensus == null ? LogPositions.NONE : consensus.committed());
+        final MemberStatus own = status();
+        exchange.tell(own);
+        counters.show(extent, snapshots.failures(), members.hearing(nowMs));
+        counters.troubles(parts.errors(), exchange.refused() + strangers);
+        if (consensus == null) {
+            return join(nowMs, own);
+        }
+        final boolean areAllHeard = members.isComplete(nowMs, membership.founders());
+        service.onFeatureLevelOfAll(areAllHeard ? exchange.featureLevelOfAll() : StatusExchange.FEATURE_LEVEL_INITIAL);
+        if (areAllHeard) {
+            nextTickMs = nowMs + node.config().tickMs();
+        }
+        tell(members.laxity(nowMs, own));
+        return keepSnapshots(nowMs, isSnapshotUnderWay) + purge(nowMs, own);
+    }
+
+    private MemberStatus status() {
+        return new MemberStatus(
+                node.memberId(),
+                membership.state(),
+                membership.incarnation(),
+                members.heard(membership.incarnation()),
+                membership.founders(),
+                localLog.candidateTermId(),
+                extent,
+                service.isLoginRequired());
+    }
+
+    private int join(final long nowMs, final MemberStatus own) {
+        if (isRefused) {
+            return 0;
+        }
+        if (seeding != null) {
+            return seed();
+        }
+        final Decision decision = members.decide(nowMs, own);
+        switch (decision.step()) {
+            case FOUND -> keep(DirectoryState.MEMBER, decision);
+            case SEED -> {
+                keep(DirectoryState.SEEDING, decision);
+                seeding = new Seeding(parts.startCopy(), aeron.countersReader());
+                show(NodeState.SEEDING);
+            }
+            case AWAIT_SEED -> show(NodeState.SEEDING);
+            case WAIT -> show(NodeState.WAITING);
+            case START -> start();
+            case REFUSE -> {
+                isRefused = true;
+                parts.onRefused(decision.fact());
+                return 1;
+            }
+            case OUTDATED -> {
+                isRefused = true;
+                parts.onOutdated(decision.fact());
+                return 1;
+            }
+            default -> throw new IllegalStateException("unexpected membership step: step=" + decision.step());
+        }
+        tell(decision.fact());
+        return 1;
+    }
+
+    private void keep(final DirectoryState state, final Decision decision) {
+        membership = membership.with(state, decision.founders());
+        membership.write(node.cluster());
+    }
+
+    private int seed() {
+        final SeedGoal goal = members.seedGoal(membership.incarnation());
+        if (goal == null) {
+            tell("is copying the log and waiting for all members to acknowledge that it has rejoined: unaware="
+                    + members.unaware(membership.incarnation()));
+            return 0;
+        }
+        if (!seeding.has(goal.logEnd())) {
+            return 0;
+        }
+        seeding.close();
+        seeding = null;
+        forbidVotes(goal.candidateTermId());
+        membership = membership.with(DirectoryState.MEMBER, membership.founders());
+        membership.write(node.cluster());
+        tell("has copied the log: logEnd=" + goal.logEnd());
+        return 1;
+    }
+
+    /** For terms in which the directory that was lost may have voted. */
+    private void forbidVotes(final long candidateTermId) {
+        try (NodeStateFile votes = new NodeStateFile(node.cluster().toFile(), true, node.fileSyncLevel())) {
+            votes.proposeMaxCandidateTermId(candidateTermId, extent.end(), clock.time());
+        } catch (final IOException unwritable) {
+            throw new UncheckedIOException("cannot store the term of the last vote", unwritable);
+        }
+    }
+
+    private void start() {
+        onStarted(parts.startConsensus());
+        tell("");
+    }
+
+    private int keepSnapshots(final long nowMs, final boolean isUnderWay) {
+        if (!consensus.isLeader() || !consensus.isJoined()) {
+            snapshots.onFollowing();
+            return 0;
+        }
+        if (snapshots.isFailed(nowMs, extent.snapshotNewest(), isUnderWay)) {
+            errorHandler.onError(new ClusterException("a requested snapshot did not complete: member=" + node.memberId()
+                    + " newest=" + extent.snapshotNewest() + " failed=" + snapshots.failures()));
+        }
+        final boolean isDue =
+                snapshots.isDue(nowMs, extent.committed(), extent.snapshotNewest(), members.isSeedWanted(nowMs));
+        if (isDue && consensus.trySnapshot()) {
+            snapshots.onAsked(nowMs, extent.committed());
+            return 1;
+        }
+        return 0;
+    }
+
+    private int purge(final long nowMs, final MemberStatus own) {
+        final long limit = members.purgeLimit(nowMs, own);
+        return limit > 0 && localLog.purge(limit) > 0 ? 1 : 0;
+    }
+
+    private int show(final NodeState now) {
+        if (now == readiness && counters.isShown(now)) {
+            return 0;
+        }
+        counters.readiness(now);
+        readiness = now;
+        return 1;
+    }
+
+    private void tell(final String fact) {
+        final String told = exchange.refused() == 0 || fact.isEmpty()
+                ? fact
+                : fact + "; received status messages from an unrecognised sender: check " + node.role()
+                        + ".members and --node";
+        if (!told.equals(progress)) {
+            progress = told;
+            if (!told.isEmpty()) {
+                parts.onProgress("member " + node.memberId() + " " + told);
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.fencegate.cluster.maintenance;
+
+import io.aeron.Aeron;
+import io.aeron.Counter;
+import io.fencegate.cluster.membership.LogPositions;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * What the maintenance agent of a node tells other processes, in the counters file of the node's media driver.
+ *
+ * <p>The maintenance thread.
+ */
+public final class MaintenanceCounters {
+    /** The code of the node's readiness; written by its maintenance agent, so that it is there when the service is not. */
+    public static final int READINESS_TYPE_ID = 5214;
+
+    /** Position of the newest snapshot of this node, -1 if it has none. */
+    public static final int SNAPSHOT_POSITION_TYPE_ID = 5215;
+
+    /** Snapshots that this node asked for as a leader and did not get. */
+    public static final int SNAPSHOTS_FAILED_TYPE_ID = 5216;
+
+    /** Where the log of this node starts: what is below has been purged. */
+    public static final int LOG_START_TYPE_ID = 5217;
+
+    /** Members that this node hears, itself included. */
+    public static final int MEMBERS_HEARD_TYPE_ID = 5218;
+
+    /** Errors of the node's parts since its start, without warnings; what they were, the node says. */
+    public static final int ERRORS_TYPE_ID = 5219;
+
+    /** Messages on the members' stream that were of no member of this cluster. */
+    public static final int STRANGERS_HEARD_TYPE_ID = 5223;
+
+    /** Offset of the member's id in a key. */
+    public static final int MEMBER_ID_OFFSET = 0;
+
+    /** Length of a key, in bytes. */
+    public static final int KEY_LENGTH = 2 * Integer.BYTES;
+
+    private final String role;
+    private final Aeron aeron;
+    private final int memberId;
+    private final Counter readiness;
+    private final Counter snapshotNewest;
+    private final Counter snapshotsFailed;
+    private final Counter logStart;
+    private final Counter membersHeard;
+    private final Counter strangersHeard;
+    private final Counter errors;
+
+    MaintenanceCounters(final Aeron aeron, final String role, final int memberId) {
+        this.role = role;
+        this.aeron = aeron;
+        this.memberId = memberId;
+        readiness = add(READINESS_TYPE_ID, "readiness");
+        snapshotNewest = add(SNAPSHOT_POSITION_TYPE_ID, "position of the newest snapshot");
+        snapshotsFailed = add(SNAPSHOTS_FAILED_TYPE_ID, "snapshots failed");
+        logStart = add(LOG_START_TYPE_ID, "start of the log");
+        membersHeard = add(MEMBERS_HEARD_TYPE_ID, "members heard");
+        strangersHeard = add(STRANGERS_HEARD_TYPE_ID, "strangers heard");
+        errors = add(ERRORS_TYPE_ID, "errors");
+    }
+
+    void show(final LogPositions log, final long failures, final int heard) {
+        snapshotNewest.setRelease(log.snapshotNewest());
+        snapshotsFailed.setRelease(failures);
+        logStart.setRelease(log.start());
+        membersHeard.setRelease(heard);
+    }
+
+    void troubles(final long errorCount, final long strangerCount) {
+        errors.setRelease(errorCount);
+        strangersHeard.setRelease(strangerCount);
+    }
+
+    boolean isShown(final NodeState now) {
+        return readiness.get() == now.code();
+    }
+
+    void readiness(final NodeState now) {
+        readiness.setRelease(now.code());
+    }
+
+    private Counter add(final int typeId, final String label) {
+        final UnsafeBuffer key = new UnsafeBuffer(new byte[KEY_LENGTH]);
+        key.putInt(MEMBER_ID_OFFSET, memberId);
+        final UnsafeBuffer text = new UnsafeBuffer(new byte[Byte.MAX_VALUE]);
+        final int length = text.putStringWithoutLengthAscii(0, role + " " + label + " member=" + memberId);
+        return aeron.addCounter(typeId, key, 0, key.capacity(), text, 0, length);
+    }
+}

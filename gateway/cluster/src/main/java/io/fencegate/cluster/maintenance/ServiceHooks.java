@@ -1,0 +1,31 @@
+package io.fencegate.cluster.maintenance;
+
+import io.fencegate.cluster.membership.StatusExchange;
+
+/** What the maintenance thread asks a hosted service and reports to it. No method may block for long. */
+public interface ServiceHooks {
+    /** {@return the highest feature level that this node supports, from 1} */
+    default int featureLevel() {
+        return StatusExchange.FEATURE_LEVEL_INITIAL;
+    }
+
+    /** Reports the highest feature level that all members support, or 1 while one is silent. */
+    default void onFeatureLevelOfAll(final int level) {
+        // A service with one level has nothing to enable.
+    }
+
+    /** {@return whether the service can process commands; the node is not ready until then} */
+    default boolean isBootstrapped() {
+        return true;
+    }
+
+    /** {@return whether clients must log in; a node that requires no login does not start if another member does} */
+    default boolean isLoginRequired() {
+        return false;
+    }
+
+    /** Called about once a second, for example to reload credentials. */
+    default void onMaintenanceTick() {
+        // Periodic work is optional.
+    }
+}

@@ -1,0 +1,30 @@
+package io.fencegate.cluster.maintenance;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Shows that a service is running and how far it has applied the log. The service thread writes, any thread reads. */
+public final class ServiceProgress {
+    private final AtomicLong dutyCycles = new AtomicLong();
+    private final AtomicLong positionApplied = new AtomicLong();
+
+    /** Records a duty cycle and the log position at its end. */
+    public void onDutyCycle(final long position) {
+        positionApplied.lazySet(position);
+        dutyCycles.lazySet(dutyCycles.get() + 1);
+    }
+
+    /** Records the log position after an entry. */
+    public void onApplied(final long position) {
+        positionApplied.lazySet(position);
+    }
+
+    /** {@return the number of duty cycles so far} */
+    public long dutyCycles() {
+        return dutyCycles.get();
+    }
+
+    /** {@return the log position up to which the service has applied entries} */
+    public long positionApplied() {
+        return positionApplied.get();
+    }
+}

@@ -1,0 +1,59 @@
+package io.fencegate.cluster.maintenance;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.fencegate.cluster.membership.LogPositions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The snapshots of a node. One counts if both its parts are there and valid: the consensus module's and the service's.
+ *
+ * <p>Immutable; any thread.
+ *
+ * @param newest position of the newest, or {@link LogPositions#NONE}
+ * @param second position of the one before it, or {@link LogPositions#NONE}
+ * @param outdated recordings of those that are older than both, the oldest first
+ */
+record Snapshots(long newest, long second, List<Long> outdated) {
+    private static final int SERVICE_ID = 0;
+
+    /** When a part was taken. */
+    private record Moment(long leadershipTermId, long logPosition) {
+        private static Moment of(final RecordingLog.Entry entry) {
+            return new Moment(entry.leadershipTermId, entry.logPosition);
+        }
+    }
+
+    static Snapshots of(final List<RecordingLog.Entry> entries) {
+        // Nobody removes what the list tells: it grows with every snapshot.
+        final Set<Moment> ofService = entries.stream()
+                .filter(entry -> isPart(entry, SERVICE_ID) && entry.isValid)
+                .map(Moment::of)
+                .collect(Collectors.toSet());
+        final List<Long> positions = entries.stream()
+                .filter(entry -> isPart(entry, ConsensusModule.Configuration.SERVICE_ID) && entry.isValid)
+                .filter(own -> ofService.contains(Moment.of(own)))
+                .map(entry -> entry.logPosition)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        final long newest = positions.isEmpty() ? LogPositions.NONE : positions.get(0);
+        final long second = positions.size() < 2 ? LogPositions.NONE : positions.get(1);
+        final List<Long> outdated = new ArrayList<>();
+        for (final RecordingLog.Entry entry : entries) {
+            final boolean isSnapshot = entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT;
+            if (isSnapshot && second != LogPositions.NONE && entry.logPosition < second) {
+                outdated.add(entry.recordingId);
+            }
+        }
+        return new Snapshots(newest, second, List.copyOf(outdated));
+    }
+
+    private static boolean isPart(final RecordingLog.Entry entry, final int serviceId) {
+        return entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == serviceId;
+    }
+}

@@ -1,0 +1,2 @@
+/** Internal: hosts a replicated service on Aeron Cluster. Start with {@link io.fencegate.cluster.ClusterNode}. */
+package io.fencegate.cluster;

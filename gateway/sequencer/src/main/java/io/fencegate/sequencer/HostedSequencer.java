@@ -1,0 +1,71 @@
+package io.fencegate.sequencer;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.security.AuthenticatorSupplier;
+import io.fencegate.cluster.HostedService;
+import io.fencegate.cluster.login.LoginAuthenticator;
+import io.fencegate.cluster.login.LoginConfig;
+import io.fencegate.cluster.login.SessionLimit;
+import io.fencegate.cluster.maintenance.ServiceProgress;
+import io.fencegate.core.login.LoginPlace;
+import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.sequencer.counters.CounterMirror;
+import io.fencegate.sequencer.counters.SequencerCounters;
+import io.fencegate.sequencer.login.Admission;
+import io.fencegate.sequencer.service.SequencerService;
+
+/** Presents the lease service, its login settings and its counters to a cluster node. */
+record HostedSequencer(SequencerConfig config, ClusteredService service, SequencerCounters counters)
+        implements HostedService {
+    static HostedSequencer leaseTable(final SequencerConfig config) {
+        final SequencerCounters counters = new SequencerCounters();
+        final CounterMirror mirror =
+                new CounterMirror(config.memberId(), config.load().sessionsMax(), counters);
+        return new HostedSequencer(
+                config, new SequencerService(config.charter(), config.leases().keyFile(), counters, mirror), counters);
+    }
+
+    @Override
+    public AuthenticatorSupplier authenticators() {
+        final Admission admission = config.load().admission();
+        final LoginConfig login =
+                new LoginConfig(admission.sessionsMax(), admission.credentials(), admission.operator());
+        return () -> new LoginAuthenticator(LoginPlace.SEQUENCER, login, counters);
+    }
+
+    @Override
+    public void configure(final ConsensusModule.Context context) {
+        context.maxConcurrentSessions(config.load().sessionsMax() + SessionLimit.CONNECTING_MAX);
+    }
+
+    @Override
+    public ServiceProgress progress() {
+        return counters.progress();
+    }
+
+    @Override
+    public int featureLevel() {
+        return FeatureLevel.SUPPORTED;
+    }
+
+    @Override
+    public void onFeatureLevelOfAll(final int level) {
+        counters.onFeatureLevelOfAll(level);
+    }
+
+    @Override
+    public boolean isBootstrapped() {
+        return counters.isFounded();
+    }
+
+    @Override
+    public boolean isLoginRequired() {
+        return !config.load().admission().isAnonymous();
+    }
+
+    @Override
+    public void onMaintenanceTick() {
+        config.load().admission().credentials().look();
+    }
+}

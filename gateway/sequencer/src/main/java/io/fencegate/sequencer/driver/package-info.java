@@ -1,2 +1,0 @@
-/** Internal: media driver extensions for input validation, name resolution and wake-ups. */
-package io.fencegate.sequencer.driver;
