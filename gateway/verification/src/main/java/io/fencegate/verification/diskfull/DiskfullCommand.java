@@ -5,11 +5,11 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.Stage;
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.Kept;
-import io.fencegate.verification.site.MountNamespace;
-import io.fencegate.verification.site.Mounts;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.load.ComparisonResult;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -80,17 +80,17 @@ public final class DiskfullCommand implements Callable<Integer> {
         try (Stage stage = Stage.open(null, "fencegate-diskfull-")) {
             final Path files = stage.directory().resolve("files");
             mount(kind, stage.directory(), files);
-            try (Site site = new Site(stage, List.of(Settings.JOURNAL_FREE_FLOOR.name() + "=8m"))) {
-                final FullDisk disk = new FullDisk(site, files, BALLAST_LENGTH, step -> print(kind, step));
+            try (GatewayHost host = new GatewayHost(stage, List.of(Settings.JOURNAL_FREE_FLOOR.name() + "=8m"))) {
+                final FullDisk disk = new FullDisk(host, files, BALLAST_LENGTH, step -> print(kind, step));
                 final Path journal = files.resolve("journal");
-                final Kept kept = disk.play(journal);
-                print(kind, new Figures().with("step", "its journal").with(kept));
-                if (!kept.isKept()) {
-                    terminal.complain(kept.first() + "; see: fencegate audit " + MountNamespace.rescue(journal));
+                final ComparisonResult result = disk.play(journal);
+                print(kind, result.appendTo(new ResultLine().with("step", "its journal")));
+                if (!result.isKept()) {
+                    terminal.complain(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journal));
                 }
-                return kept.isKept();
+                return result.isKept();
             } finally {
-                Mounts.tryRun("umount", "--lazy", files.toString());
+                Shell.tryRun("umount", "--lazy", files.toString());
             }
         }
     }
@@ -99,19 +99,19 @@ public final class DiskfullCommand implements Callable<Integer> {
         try {
             Files.createDirectory(files);
             if (kind.equals("tmpfs")) {
-                Mounts.run("mount", "-t", kind, "-o", "size=" + LENGTH, "small", files.toString());
+                Shell.run("mount", "-t", kind, "-o", "size=" + LENGTH, "small", files.toString());
                 return;
             }
             final String image = directory.resolve("image").toString();
-            Mounts.run("truncate", "--size", Long.toString(LENGTH), image);
-            Mounts.run("mkfs.ext4", "-q", "-F", "-m", "0", image);
-            Mounts.run("mount", "-o", "loop", image, files.toString());
+            Shell.run("truncate", "--size", Long.toString(LENGTH), image);
+            Shell.run("mkfs.ext4", "-q", "-F", "-m", "0", image);
+            Shell.run("mount", "-o", "loop", image, files.toString());
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private void print(final String kind, final Figures step) {
+    private void print(final String kind, final ResultLine step) {
         terminal.print(
                 (output.json() ? "" : kind + ": ") + step.with("disk", kind).line(output.json()));
         terminal.flush();

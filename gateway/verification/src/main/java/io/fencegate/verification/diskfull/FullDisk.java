@@ -1,12 +1,12 @@
 package io.fencegate.verification.diskfull;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.verification.promise.Crowd;
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.JournalComparison;
-import io.fencegate.verification.promise.Kept;
-import io.fencegate.verification.promise.Patience;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.load.ComparisonResult;
+import io.fencegate.verification.harness.load.JournalComparison;
+import io.fencegate.verification.harness.load.Workload;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -28,70 +28,73 @@ final class FullDisk {
     private static final int OPENS = 20;
     private static final int CHUNK_LENGTH = 64 << 10;
 
-    private final Site site;
+    private final GatewayHost host;
     private final Path files;
     private final long ballastLength;
-    private final Consumer<Figures> steps;
+    private final Consumer<ResultLine> steps;
 
     /**
      * Nothing is full yet.
      *
-     * @param site of the gateway
+     * @param host of the gateway
      * @param files where the small file system is mounted
      * @param ballastLength of a file that is removed when there is to be space again, in bytes
      * @param steps hears what happened, one after the other
      */
-    FullDisk(final Site site, final Path files, final long ballastLength, final Consumer<Figures> steps) {
-        this.site = site;
+    FullDisk(final GatewayHost host, final Path files, final long ballastLength, final Consumer<ResultLine> steps) {
+        this.host = host;
         this.files = files;
         this.ballastLength = ballastLength;
         this.steps = steps;
     }
 
     /** Plays it all. @param journal in that file system @return what the journal holds of what was told */
-    Kept play(final Path journal) {
+    ComparisonResult play(final Path journal) {
         final Path ballast = files.resolve("ballast");
         final Path stranger = files.resolve("stranger");
-        try (Crowd crowd = new Crowd(site.aeronDirectory(), site.key(), RESOURCES, WINDOW)) {
+        try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
             fill(ballast, ballastLength);
-            site.begin(journal);
-            step("the gateway fills it", await(crowd, () -> crowd.refusedFull() > 0, "STORAGE_FULL"), crowd);
-            step(OPENS + " opens", open(crowd), crowd);
+            host.begin(journal);
+            step("the gateway fills it", await(workload, () -> workload.refusedFull() > 0, "STORAGE_FULL"), workload);
+            step(OPENS + " opens", open(workload), workload);
             fill(stranger, Long.MAX_VALUE);
-            step("a stranger took the rest, " + OPENS + " opens", open(crowd), crowd);
+            step("a stranger took the rest, " + OPENS + " opens", open(workload), workload);
             Files.delete(stranger);
             Files.delete(ballast);
-            final long enough = crowd.acknowledged() + RESOURCES * WINDOW;
-            step("there is space again", await(crowd, () -> crowd.acknowledged() > enough, "writes to resume"), crowd);
-            crowd.settle(site);
-            final Kept kept = JournalComparison.of(journal, crowd, true);
-            return crowd.wrong() == null ? kept : kept.broken(crowd.wrong());
+            final long enough = workload.acknowledged() + RESOURCES * WINDOW;
+            step(
+                    "there is space again",
+                    await(workload, () -> workload.acknowledged() > enough, "writes to resume"),
+                    workload);
+            workload.settle(host);
+            final ComparisonResult result = JournalComparison.of(journal, workload, true);
+            return workload.wrong() == null ? result : result.broken(workload.wrong());
         } catch (final CommandException broken) {
-            return Kept.NOTHING.broken(broken.getMessage());
+            return ComparisonResult.NOTHING.broken(broken.getMessage());
         } catch (final IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private long open(final Crowd crowd) {
+    private long open(final Workload workload) {
         long tookNs = 0;
         for (int i = 0; i < OPENS; i++) {
-            crowd.takeOver(i % RESOURCES);
-            tookNs += await(crowd, crowd::isOpen, "a response to an open");
+            workload.takeOver(i % RESOURCES);
+            tookNs += await(workload, workload::isOpen, "a response to an open");
         }
         return tookNs;
     }
 
-    private long await(final Crowd crowd, final java.util.function.BooleanSupplier due, final String what) {
-        return Patience.await(crowd::write, () -> site.isReady() && due.getAsBoolean(), what);
+    private long await(final Workload workload, final java.util.function.BooleanSupplier due, final String what) {
+        return Await.working(workload::write, () -> host.isReady() && due.getAsBoolean(), what);
     }
 
-    private void step(final String what, final long tookNs, final Crowd crowd) {
-        steps.accept(new Figures()
+    private void step(final String what, final long tookNs, final Workload workload) {
+        steps.accept(new ResultLine()
                 .with("step", what)
                 .with("tookMs", TimeUnit.NANOSECONDS.toMillis(tookNs))
-                .with("acknowledged", crowd.acknowledged())
-                .with("refusedStorageFull", crowd.refusedFull())
+                .with("acknowledged", workload.acknowledged())
+                .with("refusedStorageFull", workload.refusedFull())
                 .with("freeBytes", files.toFile().getUsableSpace()));
     }
 

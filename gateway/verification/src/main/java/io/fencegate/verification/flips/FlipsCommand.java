@@ -4,8 +4,8 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.SeedOption;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -81,7 +81,7 @@ public final class FlipsCommand implements Callable<Integer> {
         return report(run.rows(), run.broken());
     }
 
-    private int report(final List<Figures> rows, final List<String> broken) {
+    private int report(final List<ResultLine> rows, final List<String> broken) {
         rows.forEach(row -> terminal.print(row.line(output.json())));
         broken.stream().limit(TOLD_MAX).forEach(terminal::complain);
         return (broken.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION).code();

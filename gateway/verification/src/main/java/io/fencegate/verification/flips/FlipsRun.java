@@ -1,7 +1,7 @@
 package io.fencegate.verification.flips;
 
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.Ground;
+import io.fencegate.verification.harness.JournalDirectories;
+import io.fencegate.verification.harness.ResultLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -51,7 +51,8 @@ final class FlipsRun {
             thread.setDaemon(true);
             return thread;
         });
-        try (Ground ground = Ground.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
+        try (JournalDirectories ground =
+                JournalDirectories.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
             System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
             final Path directory = Files.createDirectories(ground.next());
             final Specimen specimen = new Specimen();
@@ -97,10 +98,10 @@ final class FlipsRun {
     }
 
     /** Damages that were dealt with. @return a row for each kind */
-    List<Figures> rows() {
-        final List<Figures> rows = new ArrayList<>();
+    List<ResultLine> rows() {
+        final List<ResultLine> rows = new ArrayList<>();
         outcomes.forEach((kind, counts) -> {
-            final Figures row = new Figures().with("damage", kind.name());
+            final ResultLine row = new ResultLine().with("damage", kind.name());
             for (final Judge.Outcome outcome : Judge.Outcome.values()) {
                 row.with(outcome.name().toLowerCase(Locale.ROOT), counts.getOrDefault(outcome, 0));
             }

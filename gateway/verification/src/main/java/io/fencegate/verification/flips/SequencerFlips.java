@@ -12,8 +12,8 @@ import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.Ground;
+import io.fencegate.verification.harness.JournalDirectories;
+import io.fencegate.verification.harness.ResultLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ final class SequencerFlips {
 
     static SequencerFlips of(final int places, final long seed) {
         final SequencerFlips run = new SequencerFlips();
-        try (Ground ground = Ground.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
+        try (JournalDirectories ground =
+                JournalDirectories.open(Files.isWritable(MEMORY) ? MEMORY : null, "fencegate-flips-")) {
             final List<Folder> images = run.record(config(ground.next()));
             for (final Folder image : images) {
                 run.startAndCompare(image, config(ground.next()));
@@ -67,9 +68,9 @@ final class SequencerFlips {
     }
 
     /** One row for each kind of damage. */
-    List<Figures> rows() {
-        final List<Figures> rows = new ArrayList<>();
-        counts.forEach((kind, count) -> rows.add(new Figures()
+    List<ResultLine> rows() {
+        final List<ResultLine> rows = new ArrayList<>();
+        counts.forEach((kind, count) -> rows.add(new ResultLine()
                 .with("damage", kind.name())
                 .with("found", count.found)
                 .with("harmless", count.harmless)));

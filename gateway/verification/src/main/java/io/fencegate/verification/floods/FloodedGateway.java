@@ -11,7 +11,7 @@ import io.fencegate.app.process.Stage;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.storage.Threading;
-import io.fencegate.verification.promise.Patience;
+import io.fencegate.verification.harness.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +100,7 @@ final class FloodedGateway implements AutoCloseable {
             serial = poured.number("serial");
         }
         // What the stranger has sent is answered even after it went, and belongs to this flood.
-        Patience.await(() -> 0, () -> figures().sessions() == 1, "the flooding sessions to end");
+        Await.working(() -> 0, () -> figures().sessions() == 1, "the flooding sessions to end");
         final GatewayFigures after = figures();
         return new FloodRow(
                 flood,

@@ -8,7 +8,7 @@ import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
-import io.fencegate.verification.promise.Patience;
+import io.fencegate.verification.harness.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -97,15 +97,15 @@ final class Torrent implements AutoCloseable {
     }
 
     private static void enter(final Stranger client) {
-        Patience.await(() -> 0, client::isHeard, "the flooding client to connect");
+        Await.working(() -> 0, client::isHeard, "the flooding client to connect");
         await(client, client::hello);
     }
 
     /** Sends one request that does count on its answer. */
     private static void await(final Stranger client, final BooleanSupplier request) {
         final long answered = client.answered();
-        Patience.await(() -> 0, request, "a flood request to be sent");
-        Patience.await(client::drain, () -> client.answered() > answered, "a response to a flood request");
+        Await.working(() -> 0, request, "a flood request to be sent");
+        Await.working(client::drain, () -> client.answered() > answered, "a response to a flood request");
     }
 
     private boolean open(final Stranger client, final String resource, final long clientId) {

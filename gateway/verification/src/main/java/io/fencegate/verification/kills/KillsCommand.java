@@ -6,12 +6,12 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.Stage;
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.Ground;
-import io.fencegate.verification.promise.Kept;
-import io.fencegate.verification.promise.Rounds;
-import io.fencegate.verification.promise.SeedOption;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.JournalDirectories;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
+import io.fencegate.verification.harness.load.ComparisonResult;
+import io.fencegate.verification.harness.load.CrashRounds;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -88,41 +88,41 @@ public final class KillsCommand implements Callable<Integer> {
         final long drawn = seed.draw();
         terminal.say("killing " + rounds + " gateways: durability=" + durability + " seed=" + drawn + " ...");
         final long fromNs = System.nanoTime();
-        Kept kept = Kept.NOTHING;
+        ComparisonResult result = ComparisonResult.NOTHING;
         int done = 0;
         try (Stage stage = Stage.open(null, "fencegate-kills-");
-                Ground ground = Ground.open(directory, "fencegate-kills-");
-                Site site = new Site(stage, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {
-            site.hasten(ground.next());
-            final Rounds run = new Rounds(site, site::kill, drawn);
-            while (done < rounds && kept.isKept()) {
+                JournalDirectories journals = JournalDirectories.open(directory, "fencegate-kills-");
+                GatewayHost host =
+                        new GatewayHost(stage, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {
+            host.hasten(journals.next());
+            final CrashRounds run = new CrashRounds(host, host::kill, drawn);
+            while (done < rounds && result.isKept()) {
                 final int count = Math.min(ROUNDS_PER_JOURNAL, rounds - done);
-                kept = kept.plus(run.survive(ground.next(), count));
+                result = result.plus(run.survive(journals.next(), count));
                 done += count;
                 terminal.say(String.format(
                         Locale.ROOT,
                         "round %d: acknowledged=%d lost=%d repeated=%d (%.0f s)",
                         done,
-                        kept.acknowledged(),
-                        kept.lost(),
-                        kept.repeated(),
+                        result.acknowledged(),
+                        result.lost(),
+                        result.repeated(),
                         (System.nanoTime() - fromNs) / 1e9));
             }
-            print(run, done, kept);
-            if (!kept.isKept()) {
-                terminal.complain(kept.first() + "; see: fencegate audit " + ground.keep());
+            print(run, done, result);
+            if (!result.isKept()) {
+                terminal.complain(result.first() + "; see: fencegate audit " + journals.keep());
             }
         }
-        return (kept.isKept() ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        return (result.isKept() ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 
-    private void print(final Rounds run, final int done, final Kept kept) {
-        terminal.print(new Figures()
-                .with("rounds", done)
-                .with("durability", durability)
-                .with("killedInStart", run.endedInStart())
-                .with("pendingMost", run.pendingMost())
-                .with(kept)
+    private void print(final CrashRounds run, final int done, final ComparisonResult result) {
+        terminal.print(result.appendTo(new ResultLine()
+                        .with("rounds", done)
+                        .with("durability", durability)
+                        .with("killedInStart", run.endedInStart())
+                        .with("pendingMost", run.pendingMost()))
                 .line(output.json()));
     }
 }

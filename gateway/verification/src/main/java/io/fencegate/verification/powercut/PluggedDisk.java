@@ -2,7 +2,8 @@ package io.fencegate.verification.powercut;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.verification.site.Mounts;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,13 +36,13 @@ final class PluggedDisk implements AutoCloseable {
             for (final Path folder : List.of(server, files, store)) {
                 Files.createDirectory(folder);
             }
-            Mounts.run("mount", "-t", "tmpfs", "store", store.toString());
+            Shell.run("mount", "-t", "tmpfs", "store", store.toString());
             process = serve(store);
-            Mounts.await(() -> Files.exists(server.resolve("disk")), "the simulated disk");
+            Await.system(() -> Files.exists(server.resolve("disk")), "the simulated disk");
         } catch (final IOException failed) {
             throw new CommandException(ExitCode.USAGE, "cannot create the simulated disk: " + failed.getMessage());
         }
-        Mounts.run("mkfs.ext4", "-q", "-F", "-N", "4096", "-E", "nodiscard,lazy_itable_init=0", disk());
+        Shell.run("mkfs.ext4", "-q", "-F", "-N", "4096", "-E", "nodiscard,lazy_itable_init=0", disk());
         mount();
     }
 
@@ -85,13 +86,13 @@ final class PluggedDisk implements AutoCloseable {
 
     /** The machine starts again, once nobody uses the file system any more: ext4 recovers by its own journal. */
     void plugIn() {
-        Mounts.await(() -> Mounts.tryRun("umount", files.toString()), "the file system to unmount");
+        Await.system(() -> Shell.tryRun("umount", files.toString()), "the file system to unmount");
         order(DiskServer.ON);
         mount();
     }
 
     private void mount() {
-        Mounts.await(() -> Mounts.tryRun("mount", "-o", "loop", disk(), files.toString()), "a loop device");
+        Await.system(() -> Shell.tryRun("mount", "-o", "loop", disk(), files.toString()), "a loop device");
     }
 
     private String disk() {
@@ -109,9 +110,9 @@ final class PluggedDisk implements AutoCloseable {
 
     @Override
     public void close() {
-        Mounts.tryRun("umount", "--lazy", files.toString());
-        Mounts.tryRun("umount", "--lazy", server.toString());
+        Shell.tryRun("umount", "--lazy", files.toString());
+        Shell.tryRun("umount", "--lazy", server.toString());
         process.destroyForcibly();
-        Mounts.tryRun("umount", "--lazy", server.resolveSibling("store").toString());
+        Shell.tryRun("umount", "--lazy", server.resolveSibling("store").toString());
     }
 }

@@ -7,13 +7,13 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.Stage;
 import io.fencegate.storage.durability.Durability;
-import io.fencegate.verification.promise.Figures;
-import io.fencegate.verification.promise.Ground;
-import io.fencegate.verification.promise.Kept;
-import io.fencegate.verification.promise.Rounds;
-import io.fencegate.verification.promise.SeedOption;
-import io.fencegate.verification.site.MountNamespace;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.JournalDirectories;
+import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
+import io.fencegate.verification.harness.load.ComparisonResult;
+import io.fencegate.verification.harness.load.CrashRounds;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -107,41 +107,41 @@ public final class PowercutCommand implements Callable<Integer> {
                 Settings.JOURNAL_FREE_FLOOR.name() + "=" + FREE_FLOOR);
         try (Stage stage = Stage.open(null, "fencegate-powercut-");
                 PluggedDisk disk = new PluggedDisk(stage.directory());
-                Ground ground = Ground.open(disk.files(), "journals-");
-                Site site = new Site(stage, settings)) {
-            final Rounds rounds = new Rounds(
-                    site,
+                JournalDirectories journals = JournalDirectories.open(disk.files(), "journals-");
+                GatewayHost host = new GatewayHost(stage, settings)) {
+            final CrashRounds rounds = new CrashRounds(
+                    host,
                     () -> {
                         disk.pull(chance.nextLong());
-                        site.kill();
+                        host.kill();
                         disk.plugIn();
                     },
                     chance.nextLong());
-            Kept kept = Kept.NOTHING;
+            ComparisonResult result = ComparisonResult.NOTHING;
             int done = 0;
-            while (done < cuts && kept.isKept()) {
+            while (done < cuts && result.isKept()) {
                 final int count = writesSurvive ? Math.min(CUTS_PER_JOURNAL, cuts - done) : 1;
-                kept = kept.plus(
+                result = result.plus(
                         writesSurvive
-                                ? rounds.survive(ground.next(), count)
-                                : rounds.forget(ground.next(), chance.nextInt(KILLS_BEFORE_MAX)));
+                                ? rounds.survive(journals.next(), count)
+                                : rounds.forget(journals.next(), chance.nextInt(KILLS_BEFORE_MAX)));
                 done += count;
             }
-            print(durability, done, rounds, kept);
-            if (!kept.isKept()) {
-                terminal.complain(kept.first() + "; see: fencegate audit " + MountNamespace.rescue(ground.keep()));
+            print(durability, done, rounds, result);
+            if (!result.isKept()) {
+                terminal.complain(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
             }
-            return kept.isKept();
+            return result.isKept();
         }
     }
 
-    private void print(final Durability durability, final int done, final Rounds rounds, final Kept kept) {
-        terminal.print(new Figures()
-                .with("cuts", done)
-                .with("durability", durability.name().toLowerCase(Locale.ROOT))
-                .with("cutInStart", rounds.endedInStart())
-                .with("pendingMost", rounds.pendingMost())
-                .with(kept)
+    private void print(
+            final Durability durability, final int done, final CrashRounds rounds, final ComparisonResult result) {
+        terminal.print(result.appendTo(new ResultLine()
+                        .with("cuts", done)
+                        .with("durability", durability.name().toLowerCase(Locale.ROOT))
+                        .with("cutInStart", rounds.endedInStart())
+                        .with("pendingMost", rounds.pendingMost()))
                 .line(output.json()));
         terminal.flush();
     }

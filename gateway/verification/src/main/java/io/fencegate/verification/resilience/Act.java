@@ -1,6 +1,7 @@
 package io.fencegate.verification.resilience;
 
 import io.fencegate.app.process.Facts;
+import io.fencegate.verification.harness.Await;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
@@ -177,7 +178,7 @@ final class Act {
 
     /** Waits until some more writes are acknowledged. @param writer the client @param fromNs counted from here on */
     void awaitWrites(final Diary writer, final long fromNs) {
-        Diary.awaitThat(
+        Await.until(
                 "writes are acknowledged",
                 () -> writer.since(fromNs)
                                 .filter(report -> report.is("accepted", orders()))
@@ -214,7 +215,7 @@ final class Act {
     /** Waits for a moment of the fault. @param ms in milliseconds from now */
     void hold(final long ms) {
         final long untilNs = System.nanoTime() + ms * 1_000_000;
-        Diary.awaitThat("the end of the pause", () -> System.nanoTime() - untilNs >= 0);
+        Await.until("the end of the pause", () -> System.nanoTime() - untilNs >= 0);
     }
 
     /** Waits until A writes, keeps its lease and sees events again, now that nothing is in the way. */
@@ -251,7 +252,7 @@ final class Act {
         finishedNs = System.nanoTime();
         final Diary a = a();
         a.order(Facts.of("write").with("resource", orders()).with("everyUs", 0));
-        Diary.awaitThat("all that was offered is told", () -> Writes.of(this).untold() == 0);
+        Await.until("all that was offered is told", () -> Writes.of(this).untold() == 0);
         order(system.b(), "release", queue());
         await(a, "granted", queue());
         order(a, "release", queue());

@@ -1,12 +1,11 @@
 package io.fencegate.verification.resilience;
 
+import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.Facts;
+import io.fencegate.verification.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,11 +15,7 @@ import java.util.stream.Stream;
  * <p>One thread.
  */
 final class Diary {
-    /** Only ends what hangs: what is waited for takes a small part of it. */
-    static final long PATIENCE_MS = 60_000;
-
     private static final int LAST_TOLD = 3;
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** The reports of one process, which several diaries share. */
     static final class Source {
@@ -90,12 +85,12 @@ final class Diary {
     Report await(final String what, final long fromNs, final Predicate<Report> wanted) {
         final Report[] found = new Report[1];
         try {
-            awaitThat(what, () -> {
+            Await.until(what, () -> {
                 found[0] = since(fromNs).filter(wanted).findFirst().orElse(null);
                 return found[0] != null;
             });
-        } catch (final TooLateException late) {
-            throw new TooLateException(late.getMessage() + ", last reports " + lastOf(fromNs));
+        } catch (final CommandException late) {
+            throw new CommandException(late.exitCode(), late.getMessage() + ", last reports " + lastOf(fromNs));
         }
         return found[0];
     }
@@ -106,21 +101,5 @@ final class Diary {
                 .map(Report::facts)
                 .toList();
         return reports.subList(Math.max(0, reports.size() - LAST_TOLD), reports.size());
-    }
-
-    /**
-     * Waits until something is so.
-     *
-     * @param what is due, for whoever waits in vain
-     * @param isSo looked at again and again
-     */
-    static void awaitThat(final String what, final BooleanSupplier isSo) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
-        while (!isSo.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new TooLateException(what + ": not within " + PATIENCE_MS / 1000 + " s");
-            }
-            LockSupport.parkNanos(LOOK_NS);
-        }
     }
 }

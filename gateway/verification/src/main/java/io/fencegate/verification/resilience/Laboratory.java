@@ -49,7 +49,7 @@ final class Laboratory implements AutoCloseable {
             keep(history, fault);
             properties.addAll(Properties.of(act, fault.expected(), history));
             clientsAreOver = fault.endsClients();
-        } catch (final TooLateException | CommandException | IllegalStateException failed) {
+        } catch (final CommandException | IllegalStateException failed) {
             properties.add(Property.of("everything that was due happened", false, failed.getMessage()));
             properties.add(Writes.of(act).toldOnce());
             clientsAreOver = true;

@@ -14,6 +14,9 @@ import io.fencegate.app.process.Stage;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.cable.CableDriver;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.server.Server;
+import io.fencegate.verification.harness.server.ServerCluster;
 import io.fencegate.verification.script.ScriptedClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.agrona.IoUtil;
 
 /**
  * A deployed system in small, each part a process of its own that can be stopped, killed and started again:
@@ -52,9 +54,11 @@ final class Topology implements AutoCloseable {
     private final String gatewayRequests;
     private final String gatewayAnswers;
     private final String sealKey;
-    private final List<Role> nodes = new ArrayList<>();
+    private final ServerCluster nodes =
+            new ServerCluster("sequencer", NODES, node -> new Server(() -> launchNode(node)), this::nodeAeron);
+    private final Server gateway = new Server(this::launchGateway);
     private Role driver;
-    private Role gateway;
+    private long floor;
     private Actor clientDriver;
     private Actor client;
     private Actor rivals;
@@ -111,17 +115,13 @@ final class Topology implements AutoCloseable {
 
     /** Starts all nodes of the sequencer, and waits until they serve. */
     void startSequencer() {
-        final List<ChildProcess> launched = new ArrayList<>();
-        for (int node = 0; node < NODES; node++) {
-            launched.add(launchNode(node));
-        }
-        nodes.clear();
-        launched.forEach(process -> nodes.add(stage.awaitRole(process)));
+        nodes.startAll();
     }
 
     /** Starts one node that has ended. @param node number of it */
     void startNode(final int node) {
-        nodes.set(node, stage.awaitRole(launchNode(node)));
+        nodes.member(node).start();
+        nodes.member(node).awaitReady();
     }
 
     private ChildProcess launchNode(final int node) {
@@ -144,33 +144,17 @@ final class Topology implements AutoCloseable {
 
     /** A node of the sequencer. @param node number of it @return its process */
     ChildProcess node(final int node) {
-        return nodes.get(node).process();
+        return nodes.member(node).process();
     }
 
     /** kill -9 of a node. @param node number of it */
     void killNode(final int node) {
-        node(node).kill();
-        // Its counters would tell of a leader until they are made anew.
-        IoUtil.delete(nodeAeron(node).toFile(), true);
+        nodes.kill(node);
     }
 
     /** The node that leads, once there is one. @return its number */
     int leader() {
-        final int[] leader = {-1};
-        Diary.awaitThat("a leader of the sequencer", () -> {
-            leader[0] = leaderNow();
-            return leader[0] >= 0;
-        });
-        return leader[0];
-    }
-
-    private int leaderNow() {
-        for (int node = 0; node < NODES; node++) {
-            if (node(node).isAlive() && Leader.leads(nodeAeron(node))) {
-                return node;
-            }
-        }
-        return -1;
+        return nodes.awaitLeader();
     }
 
     /**
@@ -183,9 +167,9 @@ final class Topology implements AutoCloseable {
     boolean resumeNode(final int node) {
         node(node).resume();
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(NODE_END_MS);
-        Diary.awaitThat(
+        Await.until(
                 "node " + node + " follows or ends",
-                () -> !node(node).isAlive() || !Leader.leads(nodeAeron(node)) && System.nanoTime() - deadlineNs > 0);
+                () -> !node(node).isAlive() || !nodes.leads(node) && System.nanoTime() - deadlineNs > 0);
         if (node(node).isAlive()) {
             return false;
         }
@@ -204,7 +188,13 @@ final class Topology implements AutoCloseable {
      * @param floor that the operator tells, 0 where nothing was forgotten
      */
     void startGateway(final long floor) {
-        gateway = stage.awaitRole(launch(
+        this.floor = floor;
+        gateway.start();
+        gateway.awaitReady();
+    }
+
+    private ChildProcess launchGateway() {
+        return launch(
                 "gateway",
                 "gateway",
                 "--floor",
@@ -214,7 +204,7 @@ final class Topology implements AutoCloseable {
                 "--set",
                 Settings.GATEWAY_UDP_REQUESTS.name() + "=" + gatewayRequests,
                 "--set",
-                Settings.GATEWAY_UDP_ANSWERS.name() + "=" + gatewayAnswers));
+                Settings.GATEWAY_UDP_ANSWERS.name() + "=" + gatewayAnswers);
     }
 
     /** The gateway. @return its process */
@@ -246,7 +236,8 @@ final class Topology implements AutoCloseable {
 
     /** Starts clients anew: A with its own media driver; B and C, in one process, with the gateway's. */
     void startClients() {
-        final String sequencer = nodes.get(0).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+        final String sequencer =
+                new Role(node(0), nodes.member(0).awaitReady()).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
         final String udp = "aeron:udp?endpoint=" + gatewayRequests + "|control=" + gatewayAnswers;
         client = stage.startActor(
                 "client A",

@@ -3,8 +3,8 @@ package io.fencegate.verification.diskfull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.verification.site.LabRun;
-import io.fencegate.verification.site.MountNamespace;
+import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.harness.MountNamespace;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,7 +18,7 @@ class DiskfullTest {
         assumeTrue(
                 obstacle == null, () -> "SKIPPED, no disk was filled: this machine does not let us mount: " + obstacle);
 
-        final LabRun run = LabRun.of("chaos", "diskfull");
+        final ChaosRun run = ChaosRun.of("chaos", "diskfull");
 
         assertEquals(0, run.exitCode(), run::toString);
     }

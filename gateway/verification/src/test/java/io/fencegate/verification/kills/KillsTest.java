@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.process.Stage;
 import io.fencegate.verification.TestForm;
-import io.fencegate.verification.promise.Kept;
-import io.fencegate.verification.promise.Rounds;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.load.ComparisonResult;
+import io.fencegate.verification.harness.load.CrashRounds;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,11 +41,12 @@ class KillsTest {
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void whatWasAcknowledgedIsThereOnce(final String durability) {
         try (Stage stage = Stage.open(null, "fencegate-kills-");
-                Site site = new Site(stage, List.of("journal.durability=" + durability))) {
-            final Kept kept = new Rounds(site, site::kill, SEED).survive(temporary.resolve("journal"), ROUNDS);
+                GatewayHost host = new GatewayHost(stage, List.of("journal.durability=" + durability))) {
+            final ComparisonResult result =
+                    new CrashRounds(host, host::kill, SEED).survive(temporary.resolve("journal"), ROUNDS);
 
-            assertNull(kept.first());
-            assertTrue(kept.acknowledged() > ROUNDS, kept::toString);
+            assertNull(result.first());
+            assertTrue(result.acknowledged() > ROUNDS, result::toString);
         }
     }
 
@@ -55,15 +56,15 @@ class KillsTest {
     void aJournalThatLostItsEndIsFoundOut() {
         final Path journal = temporary.resolve("journal");
         try (Stage stage = Stage.open(null, "fencegate-kills-");
-                Site site = new Site(stage, List.of())) {
+                GatewayHost host = new GatewayHost(stage, List.of())) {
             final Runnable killAndForget = () -> {
-                site.kill();
+                host.kill();
                 forgetTheEnd(journal);
             };
 
-            final Kept kept = new Rounds(site, killAndForget, SEED).survive(journal, 1);
+            final ComparisonResult result = new CrashRounds(host, killAndForget, SEED).survive(journal, 1);
 
-            assertFalse(kept.isKept(), kept::toString);
+            assertFalse(result.isKept(), result::toString);
         }
     }
 

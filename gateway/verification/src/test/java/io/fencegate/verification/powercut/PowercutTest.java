@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fencegate.verification.site.LabRun;
-import io.fencegate.verification.site.MountNamespace;
+import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.harness.MountNamespace;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +23,7 @@ class PowercutTest {
         assumeTrue(
                 obstacle == null, () -> "SKIPPED, no power was cut: this machine does not let us mount: " + obstacle);
 
-        final LabRun run = LabRun.of("chaos", "powercut", "--cuts", "1", "--seed", "20");
+        final ChaosRun run = ChaosRun.of("chaos", "powercut", "--cuts", "1", "--seed", "20");
 
         assertEquals(0, run.exitCode(), run::toString);
         final Matcher lost = LOST.matcher(run.out());

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.process.Stage;
-import io.fencegate.verification.promise.Crowd;
-import io.fencegate.verification.promise.Patience;
-import io.fencegate.verification.site.MountNamespace;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.load.Workload;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,16 +26,16 @@ class WornDiskTest {
         final List<String> settings = List.of("journal.durability=disk", "journal.free.floor=8m");
         try (Stage stage = Stage.open(null, "fencegate-worn-");
                 PluggedDisk disk = new PluggedDisk(stage.directory());
-                Site site = new Site(stage, settings);
-                Crowd crowd = new Crowd(site.aeronDirectory(), site.key(), 1, 16)) {
-            site.begin(disk.files().resolve("journal"));
-            Patience.await(crowd::write, () -> site.isReady() && crowd.acknowledged() > 0, "an answer");
+                GatewayHost host = new GatewayHost(stage, settings);
+                Workload workload = new Workload(host.aeronDirectory(), host.key(), 1, 16)) {
+            host.begin(disk.files().resolve("journal"));
+            Await.working(workload::write, () -> host.isReady() && workload.acknowledged() > 0, "an answer");
 
             disk.wear();
 
             final CommandException ended = assertThrows(
                     CommandException.class,
-                    () -> Patience.await(crowd::write, () -> !site.isReady(), "the end of the gateway"));
+                    () -> Await.working(workload::write, () -> !host.isReady(), "the end of the gateway"));
             assertTrue(ended.getMessage().contains("it ended with exit code 5"), ended.getMessage());
             assertTrue(ended.getMessage().contains("Input/output error"), ended.getMessage());
         }

@@ -1,9 +1,11 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness;
 
 import java.util.Random;
 import picocli.CommandLine.Option;
 
-/** By which number chance is drawn, so that a run can be had again. One thread. */
+/**
+ * The {@code --seed} option.
+ */
 public final class SeedOption {
     @Option(
             names = "--seed",

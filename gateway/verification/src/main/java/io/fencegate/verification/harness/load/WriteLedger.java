@@ -1,4 +1,4 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness.load;
 
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.WriteListener;
@@ -9,11 +9,9 @@ import io.fencegate.core.grant.Verdict;
 import org.agrona.collections.LongArrayList;
 
 /**
- * What one holder was told of its writes under one token: the word of the gateway, to which its journal is held.
- *
- * <p>One thread.
+ * Writes under one grant, and records the outcome of each write for {@link JournalComparison}. Not thread-safe.
  */
-final class Tenure implements WriteListener {
+final class WriteLedger implements WriteListener {
     /** The last word of a sequence that was told refused: it must not stand in the journal. */
     static final long REFUSED = -1;
 
@@ -37,7 +35,7 @@ final class Tenure implements WriteListener {
     private boolean isOver;
     private String wrong;
 
-    Tenure(final Payload payload, final Grant grant, final FencedWriter writer) {
+    WriteLedger(final Payload payload, final Grant grant, final FencedWriter writer) {
         this.payload = payload;
         this.grant = grant;
         this.writer = writer;

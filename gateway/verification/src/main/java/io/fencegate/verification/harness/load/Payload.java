@@ -1,13 +1,11 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness.load;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What is written, so that whoever finds it again knows whether it is what was sent: a number, the token, and bytes that
- * follow from both. Mostly short, now and then as long as a payload of several pages.
- *
- * <p>One thread.
+ * Generates payloads from a token and a number, so that each can be recognised in a journal. Most are short, and a few
+ * span several pages. Not thread-safe.
  */
 final class Payload {
     private static final int HEAD_LENGTH = 2 * Long.BYTES;

@@ -1,4 +1,4 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness.load;
 
 import java.util.Random;
 
@@ -11,19 +11,19 @@ import java.util.Random;
  * @param delayNs to wait, in nanoseconds
  * @param takeOvers resources that are taken over on the way, each after as many acknowledged writes as the last one
  */
-record Instant(boolean duringStart, double share, long writes, long delayNs, int takeOvers) {
+record CrashPoint(boolean duringStart, double share, long writes, long delayNs, int takeOvers) {
     private static final int WRITES_DOUBLINGS = 15;
     private static final int DELAY_MAX_NS = 2_000_000;
     private static final int START_EVERY = 4;
     private static final int TAKE_OVERS_MAX = 3;
 
     /** Draws the next one. @param chance of the seed @return an instant */
-    static Instant next(final Random chance) {
+    static CrashPoint next(final Random chance) {
         final boolean duringStart = chance.nextInt(START_EVERY) == 0;
         final double share = chance.nextDouble();
         // Few or many: each order of magnitude as often.
         final long writes = (long) Math.pow(2, chance.nextDouble() * WRITES_DOUBLINGS);
         final long delayNs = chance.nextInt(DELAY_MAX_NS);
-        return new Instant(duringStart, share, writes, delayNs, chance.nextInt(TAKE_OVERS_MAX));
+        return new CrashPoint(duringStart, share, writes, delayNs, chance.nextInt(TAKE_OVERS_MAX));
     }
 }

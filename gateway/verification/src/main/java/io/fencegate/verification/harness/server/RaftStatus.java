@@ -1,4 +1,4 @@
-package io.fencegate.verification.resilience;
+package io.fencegate.verification.harness.server;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.ConsensusModule;
@@ -14,8 +14,8 @@ import org.agrona.concurrent.status.CountersReader;
  *
  * <p>Any thread.
  */
-final class Leader {
-    private Leader() {}
+final class RaftStatus {
+    private RaftStatus() {}
 
     /** Whether a node, whose process is alive, leads. @param aeronDirectory of the node @return false if it cannot be read */
     static boolean leads(final Path aeronDirectory) {

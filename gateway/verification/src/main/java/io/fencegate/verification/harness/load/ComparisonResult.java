@@ -1,4 +1,6 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness.load;
+
+import io.fencegate.verification.harness.ResultLine;
 
 /**
  * What a journal holds of what its gateway had said. Immutable.
@@ -12,7 +14,7 @@ package io.fencegate.verification.promise;
  * @param fencesLost fences that were told of, and that the journal does not know
  * @param first the first thing that is wrong, in words; null where nothing is
  */
-public record Kept(
+public record ComparisonResult(
         long records,
         long acknowledged,
         long lost,
@@ -22,11 +24,11 @@ public record Kept(
         long fencesLost,
         String first) {
     /** Nothing was written yet. */
-    public static final Kept NOTHING = new Kept(0, 0, 0, 0, 0, 0, 0, null);
+    public static final ComparisonResult NOTHING = new ComparisonResult(0, 0, 0, 0, 0, 0, 0, null);
 
     /** Both together. @param other of another journal @return the sum */
-    public Kept plus(final Kept other) {
-        return new Kept(
+    public ComparisonResult plus(final ComparisonResult other) {
+        return new ComparisonResult(
                 records + other.records,
                 acknowledged + other.acknowledged,
                 lost + other.lost,
@@ -38,8 +40,19 @@ public record Kept(
     }
 
     /** Something else is wrong than the journal tells. @param words what it is @return this, and not kept */
-    public Kept broken(final String words) {
-        return plus(new Kept(0, 0, 0, 0, 0, 0, 0, words));
+    public ComparisonResult broken(final String words) {
+        return plus(new ComparisonResult(0, 0, 0, 0, 0, 0, 0, words));
+    }
+
+    /** Appends the counts to a line of output, and returns that line. */
+    public ResultLine appendTo(final ResultLine line) {
+        return line.with("records", records)
+                .with("acknowledged", acknowledged)
+                .with("lost", lost)
+                .with("repeated", repeated)
+                .with("altered", altered)
+                .with("inDoubt", inDoubt)
+                .with("fencesLost", fencesLost);
     }
 
     /** Whether everything is there that had to survive. @return false if anything at all is wrong */

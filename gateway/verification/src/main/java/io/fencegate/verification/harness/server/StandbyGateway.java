@@ -1,4 +1,4 @@
-package io.fencegate.verification.site;
+package io.fencegate.verification.harness.server;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.Terminal;
@@ -23,17 +23,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A gateway in a process of its own, without the command line around it: its JVM is up before it is needed, and it begins
- * when it is told to. So a laboratory that kills a thousand of them waits for none.
- *
- * <p>The main thread; the gateway has its own.
+ * A gateway whose JVM starts in advance and begins to serve on command, so that a test with a thousand kills does not wait
+ * for JVM start-up.
  */
 final class StandbyGateway {
     /** The JVM is up; the gateway has not begun. */
     static final String STANDBY = "standby";
 
     /** What it serves with follows. */
-    static final String READY = "ready";
+    static final String READY = "READY";
 
     /** The journal is to be begun. */
     static final String NEW = "new ";

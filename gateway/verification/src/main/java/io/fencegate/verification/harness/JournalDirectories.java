@@ -1,4 +1,4 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -8,16 +8,14 @@ import java.nio.file.Path;
 import org.agrona.IoUtil;
 
 /**
- * Where the journals of a laboratory lie: one that kept everything is removed, and one that did not stays.
- *
- * <p>One thread.
+ * Provides a directory for each journal of a test, and deletes it unless it is to be kept. Not thread-safe.
  */
-public final class Ground implements AutoCloseable {
+public final class JournalDirectories implements AutoCloseable {
     private final Path directory;
     private int journals;
     private boolean isKept;
 
-    private Ground(final Path directory) {
+    private JournalDirectories(final Path directory) {
         this.directory = directory;
     }
 
@@ -28,9 +26,9 @@ public final class Ground implements AutoCloseable {
      * @param prefix of its name
      * @return the ground
      */
-    public static Ground open(final Path parent, final String prefix) {
+    public static JournalDirectories open(final Path parent, final String prefix) {
         try {
-            return new Ground(
+            return new JournalDirectories(
                     parent == null
                             ? Files.createTempDirectory(prefix)
                             : Files.createTempDirectory(parent.toAbsolutePath(), prefix));

@@ -1,4 +1,4 @@
-package io.fencegate.verification.site;
+package io.fencegate.verification.harness;
 
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.Verification;
@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** A command of the fault lab that was run. Immutable. */
-public record LabRun(int exitCode, String out, String err) {
+public record ChaosRun(int exitCode, String out, String err) {
     /** Runs one in this process. */
-    public static LabRun of(final String... args) {
+    public static ChaosRun of(final String... args) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final ByteArrayOutputStream err = new ByteArrayOutputStream();
         final Terminal terminal = new Terminal(
@@ -20,6 +20,6 @@ public record LabRun(int exitCode, String out, String err) {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 Map.of());
         final int exitCode = Verification.run(terminal, args);
-        return new LabRun(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new ChaosRun(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -1,4 +1,4 @@
-package io.fencegate.verification.site;
+package io.fencegate.verification.harness;
 
 import io.fencegate.app.Program;
 import io.fencegate.app.cli.Terminal;
@@ -7,10 +7,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** One command of the fault lab, in a process that may mount: see {@link MountNamespace}. */
+/**
+ * Runs a chaos command inside its private namespaces; see {@link MountNamespace}.
+ */
 @Command(name = "inside", description = "Run a chaos command inside a private mount namespace.")
-final class Inside extends Program {
-    private Inside() {}
+final class NamespaceMain extends Program {
+    private NamespaceMain() {}
 
     /**
      * Runs a command and ends the process with its exit code.

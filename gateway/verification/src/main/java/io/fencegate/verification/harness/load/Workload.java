@@ -1,4 +1,4 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness.load;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
@@ -7,7 +7,8 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
-import io.fencegate.verification.site.Site;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.server.GatewayHost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +17,10 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Two holders who write to some resources through the client library, as fast as they are answered, with thousands of
- * writes under way, and take the resources from each other when they are told to. The laboratory is their sequencer.
- *
- * <p>One thread.
+ * Two clients that write to a single gateway with thousands of writes in flight, and take resources from each other on
+ * demand. It seals their grants itself, so no sequencer is needed. Not thread-safe.
  */
-public final class Crowd implements AutoCloseable {
+public final class Workload implements AutoCloseable {
     private static final int HOLDERS = 2;
     private static final int OFFER_LIMIT = 128;
     private static final int WINDOW_LENGTH = 4 << 20;
@@ -32,7 +31,7 @@ public final class Crowd implements AutoCloseable {
     private static final long PAUSE_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final List<FencegateClient> holders = new ArrayList<>();
-    private final List<Tenure> tenures = new ArrayList<>();
+    private final List<WriteLedger> ledgers = new ArrayList<>();
     private final Payload payload = new Payload();
     private final int[] turns;
     private final Sealer sealer;
@@ -46,7 +45,7 @@ public final class Crowd implements AutoCloseable {
      * @param resources how many
      * @param window writes that may be under way on each of them
      */
-    public Crowd(final String aeronDirectory, final SealKey key, final int resources, final int window) {
+    public Workload(final String aeronDirectory, final SealKey key, final int resources, final int window) {
         sealer = Sealer.of(key);
         turns = new int[resources];
         final ClientConfig config = ClientConfig.of(aeronDirectory)
@@ -75,7 +74,7 @@ public final class Crowd implements AutoCloseable {
         final long token = Token.of(1, serial);
         final long seal = sealer.seal(token, holder.clientId(), bytes, 0, bytes.capacity());
         final Grant grant = new Grant(name, token, holder.clientId(), TTL_MS, seal);
-        tenures.add(new Tenure(payload, grant, holder.openAsync(grant)));
+        ledgers.add(new WriteLedger(payload, grant, holder.openAsync(grant)));
     }
 
     static String nameOf(final int resource) {
@@ -85,8 +84,8 @@ public final class Crowd implements AutoCloseable {
     /** Offers what there is room for, and hears what there is to be told. @return work done */
     public int write() {
         int work = hear();
-        for (final Tenure tenure : tenures) {
-            work += tenure.offer(OFFER_LIMIT);
+        for (final WriteLedger ledger : ledgers) {
+            work += ledger.offer(OFFER_LIMIT);
         }
         return work;
     }
@@ -97,52 +96,52 @@ public final class Crowd implements AutoCloseable {
         for (final FencegateClient holder : holders) {
             work += holder.poll();
         }
-        for (final Tenure tenure : tenures) {
-            work += tenure.poll();
+        for (final WriteLedger ledger : ledgers) {
+            work += ledger.poll();
         }
         return work;
     }
 
-    /** Offers nothing more, and hears the last word about every write; then the gateway ends. @param site of it */
-    public void settle(final Site site) {
-        Patience.await(
+    /** Offers nothing more, and hears the last word about every write; then the gateway ends. @param host of it */
+    public void settle(final GatewayHost host) {
+        Await.working(
                 this::hear,
-                () -> site.isReady() && tenures.stream().allMatch(Tenure::isSettled),
+                () -> host.isReady() && ledgers.stream().allMatch(WriteLedger::isSettled),
                 "the outcome of every write");
-        site.end();
+        host.end();
     }
 
     /** Whether every resource is open for whom it was granted last. @return false while an open has no answer */
     public boolean isOpen() {
-        return tenures.stream().allMatch(tenure -> tenure.isOpened() || tenure.isOver());
+        return ledgers.stream().allMatch(ledger -> ledger.isOpened() || ledger.isOver());
     }
 
     /** Writes that were refused because there was no space. @return count */
     public long refusedFull() {
-        return tenures.stream().mapToLong(Tenure::refusedFull).sum();
+        return ledgers.stream().mapToLong(WriteLedger::refusedFull).sum();
     }
 
     /** Writes that were acknowledged so far. @return count */
     public long acknowledged() {
-        return tenures.stream().mapToLong(Tenure::acknowledged).sum();
+        return ledgers.stream().mapToLong(WriteLedger::acknowledged).sum();
     }
 
     /** Writes that are under way now. @return count */
     public long pending() {
-        return tenures.stream().mapToLong(Tenure::pending).sum();
+        return ledgers.stream().mapToLong(WriteLedger::pending).sum();
     }
 
     /** What the client library reported that must not happen. @return null if nothing */
     public String wrong() {
-        return tenures.stream()
-                .map(Tenure::wrong)
+        return ledgers.stream()
+                .map(WriteLedger::wrong)
                 .filter(report -> report != null)
                 .findFirst()
                 .orElse(null);
     }
 
-    List<Tenure> tenures() {
-        return tenures;
+    List<WriteLedger> ledgers() {
+        return ledgers;
     }
 
     @Override

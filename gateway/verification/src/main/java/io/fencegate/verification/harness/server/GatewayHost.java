@@ -1,4 +1,4 @@
-package io.fencegate.verification.site;
+package io.fencegate.verification.harness.server;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.DriverProxy;
@@ -14,6 +14,7 @@ import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.app.process.Stage;
 import io.fencegate.core.grant.SealKey;
+import io.fencegate.verification.harness.Await;
 import java.io.File;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
@@ -27,12 +28,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
 /**
- * One machine: its media driver, which lives through everything, and one gateway after the other, each a process of its
- * own that can be killed at any instant.
- *
- * <p>One thread.
+ * Runs one single gateway after another, each a process, on a media driver that outlives them. Not thread-safe.
  */
-public final class Site implements AutoCloseable {
+public final class GatewayHost implements AutoCloseable {
     /** The shortest: the line changes over to the next one every few thousand writes. */
     private static final String SEGMENT_LENGTH = "1m";
 
@@ -51,8 +49,7 @@ public final class Site implements AutoCloseable {
     private final Set<Path> served = new HashSet<>();
     private Path journalNow;
     private ChildProcess standby;
-    private ChildProcess gateway;
-    private boolean isReady;
+    private final Server gateway = new Server(this::takeStandby);
 
     /**
      * Starts the media driver.
@@ -60,7 +57,7 @@ public final class Site implements AutoCloseable {
      * @param stage that ends the gateways
      * @param settings of the gateways, as {@code name=value}
      */
-    public Site(final Stage stage, final List<String> settings) {
+    public GatewayHost(final Stage stage, final List<String> settings) {
         this.stage = stage;
         flags.add(QUICK_COMPILER_ONLY);
         final Path keyFile = StateDirectory.sealKey(stage.directory());
@@ -92,7 +89,7 @@ public final class Site implements AutoCloseable {
         final Path classData = stage.directory().resolve("gateway.jsa");
         flags.add("-XX:ArchiveClassesAtExit=" + classData);
         begin(journal, StandbyGateway.REHEARSAL);
-        Mounts.await(() -> !gateway.isAlive(), "the end of a rehearsal");
+        Await.system(() -> !gateway.isAlive(), "the end of a rehearsal");
         bury();
         flags.remove(flags.size() - 1);
         flags.add("-XX:SharedArchiveFile=" + classData);
@@ -114,14 +111,18 @@ public final class Site implements AutoCloseable {
     }
 
     private void begin(final Path journal, final String word) {
-        standBy();
-        standby.await(STANDBY_TIMEOUT_MS);
-        strangers.addAll(connected());
-        gateway = standby;
-        standby = null;
-        isReady = false;
+        gateway.start();
         journalNow = journal;
-        gateway.send(word + journal);
+        gateway.process().send(word + journal);
+    }
+
+    private ChildProcess takeStandby() {
+        standBy();
+        final ChildProcess process = standby;
+        process.await(STANDBY_TIMEOUT_MS);
+        strangers.addAll(connected());
+        standby = null;
+        return process;
     }
 
     /**
@@ -132,9 +133,10 @@ public final class Site implements AutoCloseable {
      */
     public boolean isReady() {
         try {
-            final String line = gateway.poll();
-            if (line != null && line.startsWith(StandbyGateway.READY)) {
-                isReady = true;
+            // Once ready, the process is still polled so that an exit is noticed.
+            final boolean isReady = gateway.isReady();
+            if (isReady) {
+                gateway.process().poll();
                 served.add(journalNow);
             }
             return isReady;
@@ -151,7 +153,7 @@ public final class Site implements AutoCloseable {
 
     /** Asks the gateway to end in good order. */
     public void end() {
-        gateway.close();
+        gateway.stop();
         bury();
     }
 
@@ -187,7 +189,7 @@ public final class Site implements AutoCloseable {
 
     @Override
     public void close() {
-        if (gateway != null) {
+        if (gateway.isAlive()) {
             gateway.kill();
         }
         if (standby != null) {

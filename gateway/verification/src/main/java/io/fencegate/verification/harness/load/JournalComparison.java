@@ -1,4 +1,4 @@
-package io.fencegate.verification.promise;
+package io.fencegate.verification.harness.load;
 
 import io.fencegate.core.grant.Token;
 import io.fencegate.journal.JournalReader;
@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds a journal to every answer that its gateway gave: each acknowledged write stands there once, at the position that
- * was told, in order, with the bytes that were sent; none that was refused does.
- *
- * <p>One thread.
+ * Compares a journal with the ledgers of its writers: each acknowledged write is stored once, in order, at the reported
+ * position and with the bytes sent, and no refused write is stored. Not thread-safe.
  */
 public final class JournalComparison {
     private static final int POLL_LIMIT = 4_096;
@@ -22,7 +20,7 @@ public final class JournalComparison {
     private final Payload payload = new Payload();
     private final Map<Integer, String> names = new HashMap<>();
     private final Map<String, Long> fences = new HashMap<>();
-    private final List<Tenure> tenures;
+    private final List<WriteLedger> ledgers;
     private final boolean writesSurvive;
     private final long[] sequences;
     private long records;
@@ -32,26 +30,26 @@ public final class JournalComparison {
     private long fencesLost;
     private String first;
 
-    private JournalComparison(final List<Tenure> tenures, final boolean writesSurvive) {
-        this.tenures = tenures;
+    private JournalComparison(final List<WriteLedger> ledgers, final boolean writesSurvive) {
+        this.ledgers = ledgers;
         this.writesSurvive = writesSurvive;
-        sequences = new long[tenures.size()];
+        sequences = new long[ledgers.size()];
     }
 
     /**
      * Reads a whole journal.
      *
      * @param journal its folder; its gateway has ended, or stands still
-     * @param crowd that wrote it
+     * @param workload that wrote it
      * @param writesSurvive whether what befell the gateway is something that acknowledged writes survive; else they are
      *     counted as lost, and it is no violation
      * @return what it holds of what was told
      */
-    public static Kept of(final Path journal, final Crowd crowd, final boolean writesSurvive) {
-        return new JournalComparison(crowd.tenures(), writesSurvive).read(journal);
+    public static ComparisonResult of(final Path journal, final Workload workload, final boolean writesSurvive) {
+        return new JournalComparison(workload.ledgers(), writesSurvive).read(journal);
     }
 
-    private Kept read(final Path journal) {
+    private ComparisonResult read(final Path journal) {
         final JournalReport report = JournalVerifier.verify(journal);
         if (!report.isIntact()) {
             violation("an audit finds a violation: " + report.violation().getMessage());
@@ -66,13 +64,13 @@ public final class JournalComparison {
         long acknowledged = 0;
         long inDoubt = 0;
         for (int i = 0; i < sequences.length; i++) {
-            final Tenure tenure = tenures.get(i);
-            acknowledged += tenure.acknowledged();
-            inDoubt += tenure.inDoubt();
-            seekLost(tenure, sequences[i]);
-            seekFence(tenure);
+            final WriteLedger ledger = ledgers.get(i);
+            acknowledged += ledger.acknowledged();
+            inDoubt += ledger.inDoubt();
+            seekLost(ledger, sequences[i]);
+            seekFence(ledger);
         }
-        return new Kept(records, acknowledged, lost, repeated, altered, inDoubt, fencesLost, first);
+        return new ComparisonResult(records, acknowledged, lost, repeated, altered, inDoubt, fencesLost, first);
     }
 
     private void onRecord(final RecordView record) {
@@ -94,8 +92,8 @@ public final class JournalComparison {
 
     private void onWrite(final RecordView record) {
         final int index = (int) Token.serial(record.token()) - 1;
-        final Tenure tenure = index < tenures.size() ? tenures.get(index) : null;
-        if (tenure == null || !tenure.grant().resource().equals(names.get(record.handle()))) {
+        final WriteLedger ledger = index < ledgers.size() ? ledgers.get(index) : null;
+        if (ledger == null || !ledger.grant().resource().equals(names.get(record.handle()))) {
             altered++;
             violation("a write that nobody offered: " + describe(record));
         } else if (record.sequence() <= sequences[index]) {
@@ -103,7 +101,7 @@ public final class JournalComparison {
             violation("a write stands there twice: " + describe(record));
         } else {
             sequences[index] = record.sequence();
-            final String difference = difference(tenure, record);
+            final String difference = difference(ledger, record);
             if (difference != null) {
                 altered++;
                 violation(difference + ": " + describe(record));
@@ -111,44 +109,46 @@ public final class JournalComparison {
         }
     }
 
-    private String difference(final Tenure tenure, final RecordView record) {
-        if (record.sequence() > tenure.sequences()) {
+    private String difference(final WriteLedger ledger, final RecordView record) {
+        if (record.sequence() > ledger.sequences()) {
             return "a sequence that was never offered";
         }
-        final long word = tenure.word(record.sequence());
-        if (word == Tenure.REFUSED) {
+        final long word = ledger.word(record.sequence());
+        if (word == WriteLedger.REFUSED) {
             return "a write that was told refused";
         }
-        if (payload.numberOf(record.bytes(), record.token()) != tenure.number(record.sequence())) {
+        if (payload.numberOf(record.bytes(), record.token()) != ledger.number(record.sequence())) {
             return "not the bytes that were sent";
         }
         // A duplicate of an older record is acknowledged without a position.
         if (word > 0
-                && (Tenure.position(word) != record.position() || Tenure.generation(word) != record.generation())) {
-            return "told otherwise, generation=" + Tenure.generation(word) + " position=" + Tenure.position(word);
+                && (WriteLedger.position(word) != record.position()
+                        || WriteLedger.generation(word) != record.generation())) {
+            return "told otherwise, generation=" + WriteLedger.generation(word) + " position="
+                    + WriteLedger.position(word);
         }
         return null;
     }
 
     /** What stands behind the last sequence that the journal has of a token. */
-    private void seekLost(final Tenure tenure, final long sequenceLast) {
-        for (long sequence = sequenceLast + 1; sequence <= tenure.sequences(); sequence++) {
-            if (tenure.word(sequence) >= 0) {
+    private void seekLost(final WriteLedger ledger, final long sequenceLast) {
+        for (long sequence = sequenceLast + 1; sequence <= ledger.sequences(); sequence++) {
+            if (ledger.word(sequence) >= 0) {
                 lost++;
                 if (writesSurvive) {
-                    violation("an acknowledged write is lost: " + tenure.grant() + " sequence=" + sequence
-                            + " position=" + Tenure.position(tenure.word(sequence)));
+                    violation("an acknowledged write is lost: " + ledger.grant() + " sequence=" + sequence
+                            + " position=" + WriteLedger.position(ledger.word(sequence)));
                 }
             }
         }
     }
 
-    private void seekFence(final Tenure tenure) {
-        if (tenure.isOpened()
-                && fences.getOrDefault(tenure.grant().resource(), 0L)
-                        < tenure.grant().token()) {
+    private void seekFence(final WriteLedger ledger) {
+        if (ledger.isOpened()
+                && fences.getOrDefault(ledger.grant().resource(), 0L)
+                        < ledger.grant().token()) {
             fencesLost++;
-            violation("a fence that was told of is lost: " + tenure.grant());
+            violation("a fence that was told of is lost: " + ledger.grant());
         }
     }
 

@@ -1,4 +1,4 @@
-package io.fencegate.verification.site;
+package io.fencegate.verification.harness;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -17,8 +17,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Runs a command again where it may mount: in a namespace that nobody else sees, and that is gone with its last process,
- * however that ends.
+ * Runs a command again in a private mount namespace, which disappears with its last process.
  */
 public final class MountNamespace {
     private static final List<String> UNSHARE = List.of("unshare", "--mount", "--propagation", "private");
@@ -35,17 +34,7 @@ public final class MountNamespace {
         }
         final List<String> probe = new ArrayList<>(UNSHARE);
         probe.addAll(List.of("mount", "-t", "tmpfs", "probe", "/mnt"));
-        try {
-            final Process process =
-                    new ProcessBuilder(probe).redirectErrorStream(true).start();
-            final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? null : said.strip();
-        } catch (final IOException missing) {
-            return missing.getMessage();
-        } catch (final InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return "interrupted";
-        }
+        return Shell.failure(probe.toArray(String[]::new));
     }
 
     /**
@@ -65,7 +54,7 @@ public final class MountNamespace {
         final List<String> command = new ArrayList<>(UNSHARE);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ChildProcess.flags());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Inside.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), NamespaceMain.class.getName()));
         command.add(spec.userObject().getClass().getName());
         final List<String> args = spec.commandLine().getParseResult().originalArgs();
         command.addAll(args.subList(args.indexOf(spec.name()) + 1, args.size()));

@@ -1,0 +1,33 @@
+package io.fencegate.verification.harness;
+
+import io.fencegate.app.cli.JsonObject;
+
+/**
+ * One line of results, as {@code name=value} pairs or as JSON. Not thread-safe.
+ */
+public final class ResultLine {
+    private final JsonObject object = new JsonObject();
+    private final StringBuilder text = new StringBuilder();
+
+    /** Adds a word. @param name of it @param value of it @return this */
+    public ResultLine with(final String name, final String value) {
+        object.put(name, value);
+        return add(name, value);
+    }
+
+    /** Adds a count. @param name of it @param value of it @return this */
+    public ResultLine with(final String name, final long value) {
+        object.put(name, value);
+        return add(name, Long.toString(value));
+    }
+
+    private ResultLine add(final String name, final String value) {
+        text.append(text.isEmpty() ? "" : " ").append(name).append('=').append(value);
+        return this;
+    }
+
+    /** The line. @param json whether a program reads it @return without a line feed */
+    public String line(final boolean json) {
+        return json ? object.toString() : text.toString();
+    }
+}

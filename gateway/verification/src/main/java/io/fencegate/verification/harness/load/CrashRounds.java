@@ -1,0 +1,128 @@
+package io.fencegate.verification.harness.load;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.server.GatewayHost;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Crashes one gateway after another under load, then compares the journal with the responses. Not thread-safe.
+ */
+public final class CrashRounds {
+    private static final int RESOURCES = 4;
+    private static final int WINDOW = 2_048;
+    private static final long START_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final GatewayHost host;
+    private final Runnable end;
+    private final Random chance;
+    private long startNs = START_FIRST_NS;
+    private long pendingMost;
+    private int endedInStart;
+
+    /**
+     * Nothing is begun yet.
+     *
+     * @param host of the gateways
+     * @param end what ends a gateway
+     * @param seed that draws the instants
+     */
+    public CrashRounds(final GatewayHost host, final Runnable end, final long seed) {
+        this.end = end;
+        this.host = host;
+        chance = new Random(seed);
+    }
+
+    /**
+     * Ends gateways on one journal in a way that acknowledged writes survive, and lets a last one settle everything.
+     *
+     * @param directory of the journal, which is made
+     * @param rounds how many are ended
+     * @return what the journal holds of what was told
+     */
+    public ComparisonResult survive(final Path directory, final int rounds) {
+        try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
+            for (int round = 0; round < rounds; round++) {
+                round(directory, workload, CrashPoint.next(chance), end);
+            }
+            host.begin(directory);
+            workload.settle(host);
+            final ComparisonResult result = JournalComparison.of(directory, workload, true);
+            return workload.wrong() == null ? result : result.broken(workload.wrong());
+        } catch (final CommandException broken) {
+            return ComparisonResult.NOTHING.broken(broken.getMessage());
+        }
+    }
+
+    /** Most writes that were under way when a gateway was ended. @return count */
+    public long pendingMost() {
+        return pendingMost;
+    }
+
+    /** Gateways that were ended before they served. @return count */
+    public int endedInStart() {
+        return endedInStart;
+    }
+
+    /**
+     * Ends a gateway in a way that its acknowledged writes need not survive, behind others that were killed.
+     *
+     * @param directory of the journal, which is made
+     * @param kills how many are killed before
+     * @return what the journal holds of what was told; writes that are lost break nothing
+     */
+    public ComparisonResult forget(final Path directory, final int kills) {
+        try (Workload workload = new Workload(host.aeronDirectory(), host.key(), RESOURCES, WINDOW)) {
+            for (int round = 0; round < kills; round++) {
+                round(directory, workload, CrashPoint.next(chance), host::kill);
+            }
+            round(directory, workload, CrashPoint.next(chance), end);
+            // Nobody hears another word: what the holders know is what they knew at that instant.
+            host.begin(directory);
+            Await.working(() -> 0, host::isReady, "the gateway to be ready");
+            host.end();
+            return JournalComparison.of(directory, workload, false);
+        } catch (final CommandException broken) {
+            return ComparisonResult.NOTHING.broken(broken.getMessage());
+        }
+    }
+
+    private void round(final Path journal, final Workload workload, final CrashPoint point, final Runnable ending) {
+        final long beganNs = System.nanoTime();
+        host.begin(journal);
+        host.standBy();
+        if (point.duringStart()) {
+            final long lastsNs = (long) (startNs * point.share());
+            while (System.nanoTime() - beganNs < lastsNs) {
+                Await.idle(workload.write());
+            }
+        } else {
+            awaitReady(workload, beganNs);
+            for (int turn = point.takeOvers(); turn >= 0; turn--) {
+                awaitWrites(workload, point.writes() / (point.takeOvers() + 1) + 1);
+                if (turn > 0) {
+                    workload.takeOver(chance.nextInt(RESOURCES));
+                }
+            }
+            final long fromNs = System.nanoTime();
+            while (System.nanoTime() - fromNs < point.delayNs()) {
+                workload.write();
+            }
+        }
+        endedInStart += host.isReady() ? 0 : 1;
+        pendingMost = Math.max(pendingMost, workload.pending());
+        ending.run();
+    }
+
+    private void awaitReady(final Workload workload, final long beganNs) {
+        Await.working(workload::write, host::isReady, "the gateway to be ready");
+        startNs = System.nanoTime() - beganNs;
+    }
+
+    private static void awaitWrites(final Workload workload, final long writes) {
+        final long enough = workload.acknowledged() + writes;
+        Await.working(workload::write, () -> workload.acknowledged() >= enough, "acknowledged writes");
+    }
+}

@@ -1,0 +1,66 @@
+package io.fencegate.verification.harness.server;
+
+import io.fencegate.verification.harness.Await;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+
+/** The members of one Raft cluster, each a process. Not thread-safe. */
+public final class ServerCluster {
+    private final String name;
+    private final List<Server> members;
+    private final IntFunction<Path> aeronDirectory;
+
+    /** Creates a stopped cluster from each member's server and the directory of its media driver. */
+    public ServerCluster(
+            final String name,
+            final int size,
+            final IntFunction<Server> member,
+            final IntFunction<Path> aeronDirectory) {
+        this.name = name;
+        this.aeronDirectory = aeronDirectory;
+        members = IntStream.range(0, size).mapToObj(member).toList();
+    }
+
+    /** Returns the members in order. */
+    public List<Server> members() {
+        return members;
+    }
+
+    /** Returns one member. */
+    public Server member(final int index) {
+        return members.get(index);
+    }
+
+    /** Starts every member that is not alive, and waits until all are ready. */
+    public void startAll() {
+        members.stream().filter(member -> !member.isAlive()).forEach(Server::start);
+        members.forEach(Server::awaitReady);
+    }
+
+    /** Kills a member, and removes its counters so that it is not mistaken for the leader. */
+    public void kill(final int index) {
+        member(index).kill();
+        IoUtil.delete(aeronDirectory.apply(index).toFile(), true);
+    }
+
+    /** Returns whether a member is alive and considers itself the leader. */
+    public boolean leads(final int index) {
+        return member(index).isAlive() && RaftStatus.leads(aeronDirectory.apply(index));
+    }
+
+    /** Waits for a leader and returns its index. */
+    public int awaitLeader() {
+        final int[] leader = {-1};
+        Await.until("a leader of the " + name, () -> {
+            leader[0] = IntStream.range(0, members.size())
+                    .filter(this::leads)
+                    .findFirst()
+                    .orElse(-1);
+            return leader[0] >= 0;
+        });
+        return leader[0];
+    }
+}
