@@ -39,6 +39,25 @@ final class OffHeapFenceTableTest extends FenceTableContract {
     }
 
     @Test
+    void aCopyReplacesEverythingAndThenChangesIndependently() {
+        try (OffHeapFenceTable original = new OffHeapFenceTable(4, 64, 64, SEED);
+                OffHeapFenceTable copy = original.newTwin()) {
+            original.raiseFloor(2);
+            original.raise(request("orders", 3));
+            copy.raise(request("discarded", 9));
+            copy.raise(request("orders", 9));
+
+            copy.copyFrom(original);
+            assertEquals(1, copy.raise(request("stock", 5)));
+
+            assertEquals(FenceTable.NO_HANDLE, copy.find(request("discarded", 1)));
+            assertEquals(3, copy.token(copy.find(request("orders", 1))));
+            assertEquals(2, copy.floor());
+            assertEquals(FenceTable.NO_HANDLE, original.find(request("stock", 1)));
+        }
+    }
+
+    @Test
     void aHashNeverStandsForAName() {
         try (OffHeapFenceTable table = new OffHeapFenceTable(1, 64, 64, SEED)) {
             table.raise(request("orders", 1));
