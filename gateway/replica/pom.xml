@@ -31,6 +31,10 @@
             <artifactId>fencegate-storage</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-cluster</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>
@@ -41,6 +45,11 @@
         <dependency>
             <groupId>io.aeron</groupId>
             <artifactId>aeron-cluster</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-client</artifactId>
+            <scope>test</scope>
         </dependency>
     </dependencies>
 
@@ -67,6 +76,8 @@
                                         <include>io.fencegate:fencegate-codecs</include>
                                         <include>io.fencegate:fencegate-journal</include>
                                         <include>io.fencegate:fencegate-storage</include>
+                                        <include>io.fencegate:fencegate-cluster</include>
+                                        <include>io.fencegate:fencegate-client:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
                             </rules>

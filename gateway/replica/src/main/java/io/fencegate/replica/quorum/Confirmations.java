@@ -8,6 +8,7 @@ import io.aeron.Subscription;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
@@ -48,6 +49,7 @@ public final class Confirmations implements LongConsumer {
     private StepDown stepDown;
     private int leaderId = NO_MEMBER;
     private long leaderTerm = QuorumTracker.NO_TERM;
+    private long checkedTerm = QuorumTracker.NO_TERM;
     private long recordingId;
     private int recordedCounterId = CountersReader.NULL_COUNTER_ID;
     private long sentPosition;
@@ -148,7 +150,7 @@ public final class Confirmations implements LongConsumer {
         if (leaderTerm != term) {
             return;
         }
-        final long recorded = recordedPosition(isHeartbeatDue || sentPosition == 0);
+        final long recorded = hasLeadersLog(term) ? recordedPosition(isHeartbeatDue || sentPosition == 0) : 0;
         if (recorded > sentPosition || isHeartbeatDue) {
             final long voteTerm = consensus.nodeStateFile().candidateTerm().candidateTermId();
             final int flags = isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0;
@@ -157,6 +159,20 @@ public final class Confirmations implements LongConsumer {
                 sentPosition = recorded;
             }
         }
+    }
+
+    /**
+     * Aeron compares logs only by length, so a follower's may differ from the leader's below the start of the term. It
+     * does not once the service has accepted a batch of this term, which names the record before it.
+     */
+    private boolean hasLeadersLog(final long term) {
+        if (checkedTerm != term) {
+            final RecordingLog.Entry entry = consensus.recordingLog().findTermEntry(term);
+            if (entry != null && state.checkedPosition() > entry.termBaseLogPosition) {
+                checkedTerm = term;
+            }
+        }
+        return checkedTerm == term;
     }
 
     /** The archive advances its counter after it has synced. Each election starts another counter. */

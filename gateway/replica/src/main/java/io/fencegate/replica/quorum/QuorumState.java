@@ -1,9 +1,11 @@
 package io.fencegate.replica.quorum;
 
 import io.fencegate.replica.state.QuorumTracker;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** What the consensus thread has learned from confirmations, for the service thread. */
+/** What the consensus thread and the service thread tell each other about confirmations. */
 public final class QuorumState {
+    private final AtomicLong checkedPosition = new AtomicLong();
     private volatile long leadingTerm = QuorumTracker.NO_TERM;
     private volatile long confirmedPosition;
     private volatile boolean isLowOnSpace;
@@ -27,6 +29,19 @@ public final class QuorumState {
     /** {@return whether a majority is low on disk space} */
     public boolean isLowOnSpace() {
         return isLowOnSpace;
+    }
+
+    /**
+     * Notes that the service has applied a batch, and so has found that it continues this member's log.
+     *
+     * @param logPosition the batch's end
+     */
+    public void onChecked(final long logPosition) {
+        checkedPosition.setRelease(logPosition);
+    }
+
+    long checkedPosition() {
+        return checkedPosition.getAcquire();
     }
 
     /** Returns whether anything changed. A position of a new term is published after that term. */

@@ -11,7 +11,8 @@ import org.agrona.CloseHelper;
  * Begins and ends this member's periods of leadership, and does the leader's part of each duty cycle.
  *
  * <p>An elected member opens a session with the log. Only the newest session's entries count, so when the member
- * applies the opening of its own, it has applied everything that will ever precede its entries.
+ * applies the opening of its own, it has applied everything that will ever precede its entries. It then
+ * sends an empty batch, and serves clients once a majority has confirmed that.
  *
  * <p>The service thread, except for the methods of {@link ReplayBounds}.
  */
@@ -48,8 +49,7 @@ final class LeaderDuty implements ReplayBounds {
             parts.wakeConsensus().run();
         }
         if (leadership == null && !session.isLost() && session.is(writerSession)) {
-            leadership = replica.lead();
-            isServing = true;
+            leadership = replica.newLeadership();
         }
         return leadership == null ? 0 : acknowledge();
     }
@@ -86,12 +86,12 @@ final class LeaderDuty implements ReplayBounds {
     }
 
     void resign() {
-        if (leadership != null) {
+        if (isServing) {
             isServing = false;
-            leadership = null;
-            inquiryBarrier = 0;
             replica.agents().line().standBy();
         }
+        leadership = null;
+        inquiryBarrier = 0;
         CloseHelper.close(session);
         session = null;
     }
@@ -110,6 +110,10 @@ final class LeaderDuty implements ReplayBounds {
         final int batches = leadership.onConfirmed(parts.quorum().confirmedPosition(term));
         if (leadership.acknowledgedPosition() > acknowledgedPosition) {
             acknowledgedPosition = leadership.acknowledgedPosition();
+        }
+        if (!isServing && leadership.acknowledgedBarrier() > 0) {
+            replica.agents().line().lead(leadership.rules());
+            isServing = true;
         }
         return batches;
     }

@@ -64,14 +64,14 @@ final class Replica implements AutoCloseable {
         agents.listen();
     }
 
-    /** Makes the event loop decide requests, from the committed state on. */
-    Leadership lead() {
+    /** Prepares to decide requests, from the committed state on. */
+    Leadership newLeadership() {
         final GatewayFacts facts = new GatewayFacts(
                 journal.identity(),
                 journal.generation(),
                 config.fences().payloadLengthMax(),
                 config.sessions().answersPendingMax());
-        final Leadership leadership = new Leadership(
+        return new Leadership(
                 state,
                 leaderMemory,
                 agents.sealer(),
@@ -79,8 +79,6 @@ final class Replica implements AutoCloseable {
                 agents.line().responses(facts, journal.reader(), fences),
                 agents.counters(),
                 parts.quorum()::isLowOnSpace);
-        agents.line().lead(leadership.rules());
-        return leadership;
     }
 
     int wakeAgents() {

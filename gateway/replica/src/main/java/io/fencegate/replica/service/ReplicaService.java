@@ -14,7 +14,6 @@ import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.JournalServer;
 import io.fencegate.replica.transfer.MemberJournalFiles;
-import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.LineAgent;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -52,6 +51,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private volatile boolean isOpen;
     private long writerSession = ReplicaSnapshot.NO_SESSION;
     private boolean isWaiting;
+    private boolean isClosed;
 
     /**
      * Creates the service; it opens its journal when the cluster starts it.
@@ -81,17 +81,12 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
 
     /** {@return whether this member decides requests; any thread} */
     public boolean isServing() {
-        return leader.isServing();
+        return isOpen && leader.isServing();
     }
 
     /** {@return the position of the journal's last record, or 0 before it is open; any thread} */
     public long position() {
         return isOpen ? replica.journal().position() : 0;
-    }
-
-    /** {@return the gateway's counters, or null before it is open; any thread} */
-    public GatewayCounters counters() {
-        return isOpen ? replica.agents().counters() : null;
     }
 
     /** Ends a wait for a peer's journal, so that the service thread can be stopped. Any thread. */
@@ -116,7 +111,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             seeding.close();
         }
         replica.open(seeding, snapshot.point(), leader, this::idle);
-        server.offer(replica.journal());
+        server.offer(replica.journal(), leader::isServing);
         line = replica.agents().line();
         isOpen = true;
     }
@@ -145,6 +140,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             final Header header) {
         if (session != null && session.id() == writerSession) {
             final long barrier = log.apply(replica.state(), buffer, offset, length);
+            parts.quorum().onChecked(cluster.logPosition());
             leader.onApplied(writerSession, cluster.logPosition(), barrier);
         }
     }
@@ -193,13 +189,17 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
 
     @Override
     public void onTerminate(final Cluster terminatedCluster) {
-        // The owner closes this service.
+        // While the media driver still runs, so that clients learn of it.
+        close();
     }
 
     @Override
     public void close() {
-        isOpen = false;
-        CloseHelper.closeAll(server, replica);
+        if (!isClosed) {
+            isClosed = true;
+            isOpen = false;
+            CloseHelper.closeAll(server, replica);
+        }
     }
 
     /** Aeron runs the background work whenever a callback idles, but the event loop must not run inside an entry. */

@@ -71,12 +71,12 @@ public final class ReplicaState {
                     + Long.toHexString(journalId) + " journalIdOfCluster=" + Long.toHexString(batchJournalId)
                     + "; move the member's directory away, so that it copies the cluster's journal");
         }
-        if (loggedPosition != 0 && previousPosition != loggedPosition) {
-            throw new DivergedJournalException(
-                    "applied=" + loggedPosition + ", but the log continues after position=" + previousPosition);
+        if (loggedPosition != 0 && (previousPosition != loggedPosition || previousFingerprint != loggedFingerprint)) {
+            throw DivergedJournalException.ofLog("applied=" + loggedPosition
+                    + ", but the log continues after another record at position=" + previousPosition);
         }
         if (previousPosition > position) {
-            throw new DivergedJournalException(
+            throw DivergedJournalException.ofJournal(
                     "positionLast=" + position + ", but the log continues after position=" + previousPosition);
         }
         onLogged(previousPosition, previousFingerprint);
@@ -107,7 +107,7 @@ public final class ReplicaState {
      */
     public void checkMayLead() {
         if (loggedPosition != 0 && loggedPosition != position) {
-            throw new DivergedJournalException(
+            throw DivergedJournalException.ofJournal(
                     "positionLast=" + position + ", but the log ends at position=" + loggedPosition);
         }
     }
@@ -139,7 +139,7 @@ public final class ReplicaState {
 
     private void onLogged(final long recordPosition, final int recordFingerprint) {
         if (recordPosition == position && recordFingerprint != fingerprint) {
-            throw new DivergedJournalException("they have different records at position=" + position);
+            throw DivergedJournalException.ofJournal("they have different records at position=" + position);
         }
         loggedPosition = recordPosition;
         loggedFingerprint = recordFingerprint;

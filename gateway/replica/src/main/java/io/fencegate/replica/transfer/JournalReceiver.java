@@ -25,8 +25,12 @@ final class JournalReceiver implements AutoCloseable {
     private DataInputStream in;
     private DataOutputStream out;
 
-    /** Returns the position of the peer's journal, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
-    long connect(final InetSocketAddress peer, final long clusterId) throws IOException {
+    /** What a peer has: a position, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
+    record Greeting(long position, boolean isLeader) {
+        static final Greeting UNREACHABLE = new Greeting(Transfer.UNAVAILABLE, false);
+    }
+
+    Greeting connect(final InetSocketAddress peer, final long clusterId) throws IOException {
         socket.connect(new InetSocketAddress(peer.getHostString(), peer.getPort()), CONNECT_TIMEOUT_MS);
         socket.setSoTimeout(GREETING_TIMEOUT_MS);
         socket.setTcpNoDelay(true);
@@ -34,7 +38,7 @@ final class JournalReceiver implements AutoCloseable {
         out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(Transfer.MAGIC);
         out.writeLong(clusterId);
-        return in.readLong();
+        return new Greeting(in.readLong(), in.readBoolean());
     }
 
     /** Makes the directory a synced copy of the peer's journal. Files that it already has are not sent again. */

@@ -12,6 +12,7 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.UnfitMemberException;
+import io.fencegate.replica.transfer.JournalReceiver.Greeting;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -55,8 +56,17 @@ public final class JournalSeeding implements AutoCloseable {
      */
     public record Peers(long clusterId, int memberId, List<InetSocketAddress> addresses) {}
 
-    /** What a peer reported: a position, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
-    private record Offer(int memberId, long position) {}
+    private record Offer(int memberId, Greeting greeting) {
+        /** The longest journal may end in records that were never acknowledged, but the leader's does not. */
+        static final Comparator<Offer> BEST_FIRST = Comparator.<Offer, Boolean>comparing(
+                        offer -> offer.greeting.isLeader())
+                .thenComparingLong(Offer::position)
+                .reversed();
+
+        long position() {
+            return greeting.position();
+        }
+    }
 
     /**
      * Prepares; opens nothing.
@@ -132,7 +142,7 @@ public final class JournalSeeding implements AutoCloseable {
         final List<Offer> offers = askPeers();
         final List<Offer> donors = offers.stream()
                 .filter(offer -> offer.position() >= Math.max(1, positionMin))
-                .sorted(Comparator.comparingLong(Offer::position).reversed())
+                .sorted(Offer.BEST_FIRST)
                 .toList();
         final boolean isNew = positionMin == 0
                 && offers.stream().allMatch(offer -> offer.position() == Transfer.NO_JOURNAL)
@@ -158,7 +168,7 @@ public final class JournalSeeding implements AutoCloseable {
                 try (JournalReceiver peer = newReceiver()) {
                     offers.add(new Offer(member, peer.connect(peers.addresses().get(member), peers.clusterId())));
                 } catch (final IOException unreachable) {
-                    offers.add(new Offer(member, Transfer.UNAVAILABLE));
+                    offers.add(new Offer(member, Greeting.UNREACHABLE));
                 }
             }
         }

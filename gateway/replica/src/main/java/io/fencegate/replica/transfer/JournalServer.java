@@ -1,5 +1,6 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.replica.state.UnfitMemberException;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -10,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ public final class JournalServer implements AutoCloseable {
     private final MemberJournalFiles files;
     private final long clusterId;
     private volatile Donor donor;
+    private volatile BooleanSupplier isLeader = () -> false;
 
     /**
      * Starts to listen. Until {@link #offer} is called, peers only learn whether there is a journal.
@@ -33,7 +36,7 @@ public final class JournalServer implements AutoCloseable {
      * @param address of this member
      * @param files of this member
      * @param clusterId that a peer must name
-     * @throws UncheckedIOException if the address cannot be bound
+     * @throws UnfitMemberException if the address cannot be bound
      */
     public JournalServer(final InetSocketAddress address, final MemberJournalFiles files, final long clusterId) {
         this.files = files;
@@ -46,8 +49,10 @@ public final class JournalServer implements AutoCloseable {
      * Makes the journal available.
      *
      * @param journal which is open and has passed recovery
+     * @param isLeading whether this member leads; the leader's journal is the best one to copy
      */
-    public void offer(final Donor journal) {
+    public void offer(final Donor journal, final BooleanSupplier isLeading) {
+        isLeader = isLeading;
         donor = journal;
     }
 
@@ -66,7 +71,8 @@ public final class JournalServer implements AutoCloseable {
             return socket;
         } catch (final IOException e) {
             CloseHelper.quietClose(socket);
-            throw new UncheckedIOException("cannot bind the TCP port for journal copies: address=" + address, e);
+            throw new UnfitMemberException(
+                    "cannot bind the TCP port for journal copies: address=" + address + ": " + e);
         }
     }
 
@@ -102,6 +108,7 @@ public final class JournalServer implements AutoCloseable {
             }
             final Donor journal = donor;
             out.writeLong(journal != null ? journal.position() : unavailability());
+            out.writeBoolean(isLeader.getAsBoolean());
             out.flush();
             if (in.read() > 0 && journal != null) {
                 new JournalSender(files.journal(), in, out).send(journal);

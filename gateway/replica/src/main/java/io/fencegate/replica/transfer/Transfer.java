@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  *   receiver   MAGIC, clusterId
- *   donor      the position of its last record, NO_JOURNAL or UNAVAILABLE
+ *   donor      the position of its last record, NO_JOURNAL or UNAVAILABLE; whether it leads
  *   receiver   true, or it closes
  *   for each file:
  *     donor      name, length

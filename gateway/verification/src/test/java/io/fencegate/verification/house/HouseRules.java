@@ -32,7 +32,7 @@ final class HouseRules {
             Map.entry("cluster", Set.of("core", "codecs")),
             Map.entry("sequencer", Set.of("core", "codecs", "cluster")),
             Map.entry("storage", Set.of("core", "journal", "codecs")),
-            Map.entry("replica", Set.of("core", "journal", "codecs", "storage")),
+            Map.entry("replica", Set.of("core", "journal", "codecs", "storage", "cluster")),
             Map.entry("client", Set.of("core.access", "core.grant", "core.login", "codecs")),
             Map.entry("testkit", Set.of("core", "codecs", "journal", "cluster", "sequencer", "storage", "client")),
             Map.entry(

@@ -1,0 +1,206 @@
+package io.fencegate.replica;
+
+import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.RegistrationException;
+import io.fencegate.cluster.ClusterNode;
+import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.integrity.DamagedDirectoryException;
+import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.cluster.membership.LogPositions;
+import io.fencegate.journal.JournalInUseException;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.replica.state.DivergedJournalException;
+import io.fencegate.replica.state.UnfitMemberException;
+import io.fencegate.replica.transfer.MemberJournalFiles;
+import io.fencegate.storage.recovery.FenceLimitsException;
+import io.fencegate.storage.recovery.SealKeyMissingException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.CloseHelper;
+
+/**
+ * A member of a replicated gateway running in this process, with its own media driver. If its journal or its Raft
+ * directory is damaged or out of date, it sets that aside, starts again and copies it from its peers. Any other failure
+ * goes to the listener, which normally ends the process.
+ *
+ * <p>Thread-safe.
+ */
+public final class GatewayMember implements AutoCloseable {
+    /** Restarts in a row, without the member becoming ready in between, after which it gives up. */
+    private static final int RESTARTS_MAX = 5;
+
+    private final MemberConfig config;
+    private final NodeListener listener;
+    private final int memberId;
+    private volatile HostedReplica replica;
+    private volatile boolean isClosed;
+    private Run run;
+    private int restarts;
+
+    private GatewayMember(final MemberConfig config, final NodeListener listener) {
+        this.config = config;
+        this.listener = listener;
+        memberId = config.node().memberId();
+    }
+
+    /**
+     * Starts a member without waiting for the others. A new cluster forms once all its members run.
+     *
+     * @param config the member's configuration
+     * @param listener receives notices and at most one failure, whose reason is {@code CONFIGURATION},
+     *     {@code SERVICE_FAILED} or {@code COMPONENT_LOST}; it must not close the member
+     * @return the running member; the caller must close it
+     * @throws io.fencegate.cluster.DirectoryInUseException if one of its directories is in use
+     * @throws IllegalArgumentException if the directory belongs to another member
+     * @throws java.io.UncheckedIOException if the directory cannot be used
+     */
+    public static GatewayMember launch(final MemberConfig config, final NodeListener listener) {
+        final GatewayMember member = new GatewayMember(config, listener);
+        member.start();
+        return member;
+    }
+
+    /** {@return this member's ID, counted from 0} */
+    public int memberId() {
+        return memberId;
+    }
+
+    /** {@return whether the member has joined its cluster and, if not, why} */
+    public NodeState state() {
+        final HostedReplica running = replica;
+        if (running == null) {
+            return NodeState.WAITING;
+        }
+        final NodeState state = running.node().state();
+        return state == NodeState.JOINING && !running.replicaService().isOpen() ? NodeState.SEEDING : state;
+    }
+
+    /** {@return whether this member decides requests, which may be out of date during a partition} */
+    public boolean isLeader() {
+        final HostedReplica running = replica;
+        return running != null && running.replicaService().isServing();
+    }
+
+    /** {@return the position of the last record in this member's journal, or 0 while that is not open} */
+    public long position() {
+        final HostedReplica running = replica;
+        return running == null ? 0 : running.replicaService().position();
+    }
+
+    /** {@return the positions of this member's Raft log and snapshots, at most about a second old} */
+    public LogPositions log() {
+        final HostedReplica running = replica;
+        return running == null ? LogPositions.NOTHING : running.node().log();
+    }
+
+    /** Stops the member. If it leads, the others elect a new leader without waiting for a timeout. */
+    @Override
+    public void close() {
+        isClosed = true;
+        stop();
+    }
+
+    private synchronized void start() {
+        try {
+            launchRun();
+        } catch (final DamagedDirectoryException damaged) {
+            setRaftDirectoryAside("member " + memberId + " cannot start: " + damaged.getMessage());
+            launchRun();
+        }
+    }
+
+    private void launchRun() {
+        run = new Run();
+        replica = HostedReplica.launch(config, run);
+    }
+
+    private synchronized void stop() {
+        final HostedReplica running = replica;
+        replica = null;
+        run.hasEnded.set(true);
+        CloseHelper.close(running);
+    }
+
+    private synchronized void restart(final Runnable repair) {
+        try {
+            restarts = replica != null && replica.hasBeenReady() ? 1 : restarts + 1;
+            if (restarts > RESTARTS_MAX) {
+                throw new IllegalStateException("it failed again after each of " + RESTARTS_MAX + " restarts");
+            }
+            CloseHelper.quietClose(this::stop);
+            if (!isClosed) {
+                repair.run();
+                start();
+            }
+        } catch (final RuntimeException e) {
+            listener.onStopped(
+                    memberId, Reason.COMPONENT_LOST, "member " + memberId + " cannot rebuild: " + e.getMessage(), e);
+        }
+    }
+
+    private void setRaftDirectoryAside(final String cause) {
+        final Path aside = ClusterNode.setAside(config.node().storage().directory());
+        listener.onProgress(memberId, cause + "; moved its Raft directory to " + aside + " to copy the log again");
+    }
+
+    private void setJournalAside(final Throwable cause) {
+        final MemberJournalFiles files =
+                new MemberJournalFiles(config.gateway().journal().directory());
+        files.setAside();
+        listener.onProgress(
+                memberId,
+                "member " + memberId + " moved its journal to " + files.damaged() + ": " + cause.getMessage());
+    }
+
+    /** Returns null if the member cannot help itself. */
+    private Runnable repairOf(final Reason reason, final String message, final Throwable cause) {
+        final boolean isLogWrong = cause instanceof DivergedJournalException diverged && diverged.isLogWrong();
+        if (isLogWrong || reason == Reason.DIRECTORY_OUTDATED || reason == Reason.FILE_DAMAGED) {
+            return () -> setRaftDirectoryAside(message);
+        }
+        if (cause instanceof DivergedJournalException || cause instanceof JournalCorruptException) {
+            return () -> setJournalAside(cause);
+        }
+        return null;
+    }
+
+    private void report(final Reason reason, final String message, final Throwable cause) {
+        final boolean isUnfit = cause instanceof UnfitMemberException
+                || cause instanceof FenceLimitsException
+                || cause instanceof SealKeyMissingException
+                || cause instanceof JournalInUseException
+                || cause instanceof RegistrationException;
+        if (isUnfit) {
+            listener.onStopped(memberId, Reason.CONFIGURATION, "member " + memberId + ": " + cause.getMessage(), null);
+        } else {
+            listener.onStopped(
+                    memberId, cause instanceof AeronException ? Reason.COMPONENT_LOST : reason, message, cause);
+        }
+    }
+
+    /** Takes the first failure of one run. What follows while that run is closed is only a consequence. */
+    private final class Run implements NodeListener {
+        private final AtomicBoolean hasEnded = new AtomicBoolean();
+
+        @Override
+        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
+            if (isClosed || !hasEnded.compareAndSet(false, true)) {
+                return;
+            }
+            final Runnable repair = repairOf(reason, message, cause);
+            if (repair == null) {
+                report(reason, message, cause);
+            } else {
+                new Thread(() -> restart(repair), "gw-" + memberId + "-restart").start();
+            }
+        }
+
+        @Override
+        public void onProgress(final int member, final String message) {
+            if (!hasEnded.get()) {
+                listener.onProgress(member, message);
+            }
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.fencegate.replica;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusteredService;
+import io.aeron.security.AuthenticatorSupplier;
+import io.fencegate.cluster.ClusterNode;
+import io.fencegate.cluster.HostedService;
+import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.codecs.idle.WakeSignal;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
+import io.fencegate.replica.quorum.Confirmations;
+import io.fencegate.replica.quorum.QuorumState;
+import io.fencegate.replica.service.DiskWatch;
+import io.fencegate.replica.service.MemberParts;
+import io.fencegate.replica.service.OwnSessions;
+import io.fencegate.replica.service.ReplicaService;
+import io.fencegate.replica.transfer.JournalSeeding;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.agrona.CloseHelper;
+
+/** One run of a member, from its launch until it is closed: the cluster node, and the service that it hosts. */
+final class HostedReplica implements HostedService, AutoCloseable {
+    private final Doorbell doorbell = new Doorbell();
+    private final MemberConfig config;
+    private final MemberParts parts;
+    private final ReplicaService service;
+    private volatile ClusterNode node;
+    private volatile boolean hasBeenReady;
+
+    private HostedReplica(final MemberConfig config, final NodeListener listener) {
+        this.config = config;
+        final int memberId = config.node().memberId();
+        parts = new MemberParts(
+                config.gateway(),
+                new QuorumState(),
+                new OwnSessions(),
+                new DiskWatch(config.gateway().journal()),
+                doorbell::wake,
+                () -> node.wakeConsensus(),
+                (agent, cause) -> listener.onStopped(
+                        memberId,
+                        NodeListener.Reason.SERVICE_FAILED,
+                        "a gateway agent failed: member=" + memberId + " agent=" + agent + " cause=" + cause,
+                        cause));
+        service = new ReplicaService(
+                parts,
+                this::peers,
+                config.floor(),
+                notice -> listener.onProgress(memberId, "member " + memberId + " " + notice));
+    }
+
+    static HostedReplica launch(final MemberConfig config, final NodeListener listener) {
+        final HostedReplica replica = new HostedReplica(config, listener);
+        try {
+            ClusterNode.launch(config.node(), replica, listener);
+            return replica;
+        } catch (final Throwable cause) {
+            CloseHelper.quietCloseAll(replica.service, replica.doorbell);
+            throw cause;
+        }
+    }
+
+    ClusterNode node() {
+        return node;
+    }
+
+    boolean hasBeenReady() {
+        return hasBeenReady;
+    }
+
+    ReplicaService replicaService() {
+        return service;
+    }
+
+    @Override
+    public ClusteredService service() {
+        return service;
+    }
+
+    @Override
+    public AuthenticatorSupplier authenticators() {
+        return parts::sessions;
+    }
+
+    @Override
+    public void onDriverLaunched(final ClusterNode launched) {
+        node = launched;
+        // If the doorbell cannot listen, requests wait for the service thread's timeout.
+        doorbell.listen(DoorbellAddress.ofGateway(config.gateway().aeronDirectory()));
+    }
+
+    @Override
+    public WakeSignal serviceSignal() {
+        return doorbell;
+    }
+
+    @Override
+    public void configure(final ConsensusModule.Context context) {
+        final List<String> endpoints =
+                MemberAddress.consensusEndpoints(config.node().members());
+        // Aeron requires a UDP ingress, but only the member's own IPC session is admitted.
+        context.ingressChannel("aeron:udp?term-length=64k|endpoint=localhost:0")
+                .isIpcIngressAllowed(true)
+                .egressChannel("aeron:ipc?term-length=64k")
+                .clusterTimeConsumerSupplier(consensus ->
+                        new Confirmations(consensus, endpoints, parts.disk()::isLow, parts.quorum(), doorbell::wake));
+    }
+
+    @Override
+    public boolean isBootstrapped() {
+        return service.isOpen() && (service.isServing() || !node.isLeader());
+    }
+
+    @Override
+    public void onMaintenanceTick() {
+        hasBeenReady |= node.state() == NodeState.READY;
+    }
+
+    @Override
+    public boolean isLoginRequired() {
+        return !config.gateway().credentials().book().isEmpty();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(service::cancelSeeding, node, service, doorbell);
+    }
+
+    private JournalSeeding.Peers peers() {
+        final List<InetSocketAddress> addresses = config.node().members().stream()
+                .map(member -> InetSocketAddress.createUnresolved(member.host(), member.archivePort()))
+                .toList();
+        return new JournalSeeding.Peers(node.clusterId(), config.node().memberId(), addresses);
+    }
+}

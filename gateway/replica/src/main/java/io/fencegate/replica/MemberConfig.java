@@ -1,0 +1,151 @@
+package io.fencegate.replica;
+
+import io.fencegate.cluster.config.ClusterRole;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.Threading;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.storage.GatewayConfig;
+import io.fencegate.storage.admission.Endpoints;
+import io.fencegate.storage.durability.Durability;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The configuration of a {@link GatewayMember}. Immutable; creating it opens nothing.
+ *
+ * @param node its place in the cluster; a member's ingress port takes requests, and the next one sends responses
+ * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints and durability are
+ *     replaced by the member's
+ * @param floor the token floor if this member creates the cluster's journal, else ignored
+ */
+public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) {
+    /** The number of consecutive ports of a member: requests, responses, consensus, log, catch-up and archive. */
+    public static final int PORTS = 6;
+
+    /** The names of a member's threads, counters and messages. */
+    public static final ClusterRole ROLE = new ClusterRole("gateway", "gw");
+
+    /** Validates the cluster's size, and fits the gateway's settings to the node. */
+    public MemberConfig {
+        if (node.members().size() < 3) {
+            throw new IllegalArgumentException("a replicated gateway has 3 or 5 members: members="
+                    + node.members().size());
+        }
+        final MemberAddress self = node.self();
+        final JournalConfig journal = gateway.journal();
+        gateway = new GatewayConfig(
+                node.storage().aeronDirectory().toString(),
+                new Endpoints(false, self.at(self.ingressPort()), self.at(self.ingressPort() + 1)),
+                new JournalConfig(
+                                journalOf(node.storage().directory()),
+                                journal.segmentLength(),
+                                journal.freeFloorBytes(),
+                                journal.fenceLogReserveLength())
+                        .withRetained(journal.retainedBytes(), journal.retainedNs()),
+                Durability.DISK,
+                gateway.fences(),
+                gateway.sessions(),
+                gateway.threading(),
+                gateway.keys(),
+                gateway.credentials());
+    }
+
+    /**
+     * Creates the default configuration: a synced log, no key, no login and no floor.
+     *
+     * @param memberId this member's index in {@code members}
+     * @param members the addresses of all members, from {@link #address}
+     * @param directory the member's data directory
+     * @param aeronDirectory its media driver's directory, emptied at start-up
+     * @return the configuration
+     */
+    public static MemberConfig of(
+            final int memberId, final List<MemberAddress> members, final Path directory, final Path aeronDirectory) {
+        final NodeConfig node = new NodeConfig(
+                ROLE,
+                memberId,
+                members,
+                StorageConfig.of(directory, aeronDirectory, 1),
+                ClusterTimings.deployed(),
+                Threading.of(IdlePolicy.WAKE),
+                MaintenanceConfig.DEFAULT);
+        return new MemberConfig(
+                node, GatewayConfig.of(aeronDirectory.toString(), JournalConfig.of(directory)), Floor.UNTOLD);
+    }
+
+    /**
+     * Lays out a member's ports.
+     *
+     * @param host that all members and clients can resolve
+     * @param port the first of its {@link #PORTS}
+     * @return its address
+     */
+    public static MemberAddress address(final String host, final int port) {
+        return new MemberAddress(host, port, port + 2, port + 3, port + 4, port + 5);
+    }
+
+    /**
+     * Formats the gateway channel for clients.
+     *
+     * @param members the addresses of all members
+     * @return their channels, joined by commas
+     */
+    public static String clientChannel(final List<MemberAddress> members) {
+        return members.stream()
+                .map(member -> "aeron:udp?endpoint=" + member.at(member.ingressPort()) + "|control="
+                        + member.at(member.ingressPort() + 1))
+                .collect(Collectors.joining(","));
+    }
+
+    /**
+     * Locates a member's journal.
+     *
+     * @param directory the member's data directory
+     * @return its journal directory
+     */
+    public static Path journalOf(final Path directory) {
+        return directory.resolve("journal");
+    }
+
+    /**
+     * Returns a copy with other gateway settings.
+     *
+     * @param other limits, keys, credentials and journal settings
+     * @return the copy
+     */
+    public MemberConfig withGateway(final GatewayConfig other) {
+        return new MemberConfig(node, other, floor);
+    }
+
+    /**
+     * Returns a copy with a floor.
+     *
+     * @param other the token floor of a new journal
+     * @return the copy
+     */
+    public MemberConfig withFloor(final Floor other) {
+        return new MemberConfig(node, gateway, other);
+    }
+
+    /**
+     * Returns a copy with other cluster settings.
+     *
+     * @param storage the directories, sync level and log segment size
+     * @param threading how the node's threads are created and wait
+     * @param maintenance the snapshot interval and log budget
+     * @return the copy
+     */
+    public MemberConfig withNode(
+            final StorageConfig storage, final Threading threading, final MaintenanceConfig maintenance) {
+        final NodeConfig other =
+                new NodeConfig(ROLE, node.memberId(), node.members(), storage, node.timings(), threading, maintenance);
+        return new MemberConfig(other, gateway, floor);
+    }
+}

@@ -1,0 +1,53 @@
+package io.fencegate.replica;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/** Receive endpoints that drop the data of chosen streams at chosen media drivers. Aeron creates it by its name. */
+public final class LossyEndpoints implements ReceiveChannelEndpointSupplier {
+    private static final Set<Loss> LOSSES = ConcurrentHashMap.newKeySet();
+
+    /** One stream at one driver. */
+    private record Loss(Path aeronDirectory, int streamId) {}
+
+    static void drop(final Path aeronDirectory, final int streamId) {
+        LOSSES.add(new Loss(aeronDirectory.getFileName(), streamId));
+    }
+
+    static void heal() {
+        LOSSES.clear();
+    }
+
+    @Override
+    public ReceiveChannelEndpoint newInstance(
+            final UdpChannel channel,
+            final DataPacketDispatcher dispatcher,
+            final AtomicCounter status,
+            final MediaDriver.Context context) {
+        final Path driver = context.aeronDirectory().toPath().getFileName();
+        return new ReceiveChannelEndpoint(channel, dispatcher, status, context) {
+            @Override
+            public int onDataPacket(
+                    final DataHeaderFlyweight header,
+                    final UnsafeBuffer buffer,
+                    final int length,
+                    final InetSocketAddress source,
+                    final int transportIndex) {
+                final boolean isHeartbeat = length == DataHeaderFlyweight.HEADER_LENGTH;
+                return !isHeartbeat && LOSSES.contains(new Loss(driver, header.streamId()))
+                        ? 0
+                        : super.onDataPacket(header, buffer, length, source, transportIndex);
+            }
+        };
+    }
+}

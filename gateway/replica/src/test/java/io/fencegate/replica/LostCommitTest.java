@@ -1,0 +1,92 @@
+package io.fencegate.replica;
+
+import static io.fencegate.replica.Writes.grant;
+import static io.fencegate.replica.Writes.payload;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.driver.Configuration;
+import io.fencegate.client.FencedWriter;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.WriteUnansweredException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The schedule of Aeron pull request 2147, on a real cluster: Aeron commits an entry that only the leader has, because a
+ * member of an older term reports a log of that length, and later loses it.
+ */
+class LostCommitTest {
+    private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
+    private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
+
+    private TestCluster cluster;
+
+    @BeforeEach
+    void startCluster(@TempDir final Path directory) {
+        System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, LossyEndpoints.class.getName());
+        cluster = new TestCluster(directory, UnaryOperator.identity());
+        cluster.startAll();
+    }
+
+    @AfterEach
+    void stopCluster() {
+        System.clearProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
+        LossyEndpoints.heal();
+        cluster.close();
+    }
+
+    @Test
+    void anEntryThatAeronCommitsWithoutAMajorityIsNotAcknowledged() {
+        final int oldLeader = stopLeaderWithAnUnreplicatedTail();
+        final int leader = cluster.leader();
+        final int follower = cluster.follower();
+
+        try (FencegateClient client = FencegateClient.connect(cluster.client(2))) {
+            final FencedWriter writer = client.open(grant("orders", 2));
+            final long position = cluster.member(leader).position();
+            LossyEndpoints.drop(cluster.aeronDirectory(follower), LOG_STREAM);
+            final CompletableFuture<Long> write = CompletableFuture.supplyAsync(
+                    () -> writer.write(payload("new", 8)).position());
+
+            // It reports its old log, and does not hear that it has to truncate it.
+            LossyEndpoints.drop(cluster.aeronDirectory(oldLeader), CONSENSUS_STREAM);
+            cluster.start(oldLeader);
+            cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
+            assertThrows(TimeoutException.class, () -> write.get(500, TimeUnit.MILLISECONDS));
+
+            cluster.stop(leader);
+            assertEquals(position, cluster.member(follower).position(), "only the stopped leader had the write");
+            LossyEndpoints.heal();
+            assertEquals(position + 1, write.join(), "the new leader accepts the repeated write");
+        }
+
+        cluster.start(leader);
+        cluster.awaitNotice("member " + leader + " moved its journal");
+        assertEquals(List.of("new"), cluster.finish());
+    }
+
+    private int stopLeaderWithAnUnreplicatedTail() {
+        final long second = TimeUnit.SECONDS.toNanos(1);
+        try (FencegateClient client =
+                FencegateClient.connect(cluster.client(1).withTimeouts(3 * second, second, second))) {
+            final FencedWriter writer = client.open(grant("orders", 1));
+            final int leader = cluster.leader();
+            LossyEndpoints.drop(cluster.aeronDirectory((leader + 1) % 3), LOG_STREAM);
+            LossyEndpoints.drop(cluster.aeronDirectory((leader + 2) % 3), LOG_STREAM);
+            assertThrows(WriteUnansweredException.class, () -> writer.write(payload("old", 16 << 10)));
+            cluster.stop(leader);
+            LossyEndpoints.heal();
+            return leader;
+        }
+    }
+}

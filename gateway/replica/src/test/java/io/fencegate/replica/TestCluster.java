@@ -1,0 +1,205 @@
+package io.fencegate.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.EmbeddedDriver;
+import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.JournalVerifier;
+import io.fencegate.journal.LogicalRecord;
+import io.fencegate.journal.Replay;
+import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.storage.GatewayConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+/** Three members in this process, on free loopback ports, and a media driver for their clients. */
+final class TestCluster implements NodeListener, AutoCloseable {
+    static final int MEMBERS = 3;
+
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    final List<String> notices = new CopyOnWriteArrayList<>();
+    final List<String> failures = new CopyOnWriteArrayList<>();
+    private final GatewayMember[] members = new GatewayMember[MEMBERS];
+    private final List<MemberAddress> addresses;
+    private final Path root;
+    private final UnaryOperator<MemberConfig> settings;
+    private final MediaDriver clientDriver = EmbeddedDriver.launch();
+
+    TestCluster(final Path root, final UnaryOperator<MemberConfig> settings) {
+        this.root = root;
+        this.settings = settings;
+        final int first = PortFinder.inARow("localhost", MEMBERS * MemberConfig.PORTS);
+        addresses = IntStream.range(0, MEMBERS)
+                .mapToObj(member -> MemberConfig.address("localhost", first + member * MemberConfig.PORTS))
+                .toList();
+    }
+
+    TestCluster startAll() {
+        IntStream.range(0, MEMBERS).forEach(this::start);
+        awaitReady();
+        return this;
+    }
+
+    void start(final int member) {
+        final MemberConfig config = MemberConfig.of(member, addresses, directory(member), aeronDirectory(member))
+                .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10)))
+                .withFloor(Floor.NONE);
+        members[member] = GatewayMember.launch(settings.apply(config), this);
+    }
+
+    void stop(final int member) {
+        CloseHelper.close(members[member]);
+        members[member] = null;
+    }
+
+    void stopAll() {
+        IntStream.range(0, MEMBERS).forEach(this::stop);
+    }
+
+    void wipe(final int member) {
+        stop(member);
+        IoUtil.delete(directory(member).toFile(), false);
+    }
+
+    GatewayMember member(final int member) {
+        return members[member];
+    }
+
+    int leader() {
+        await("one leader", () -> running().filter(GatewayMember::isLeader).count() == 1);
+        return running()
+                .filter(GatewayMember::isLeader)
+                .findAny()
+                .map(GatewayMember::memberId)
+                .orElseGet(this::leader);
+    }
+
+    int follower() {
+        final int leader = leader();
+        return running()
+                .mapToInt(GatewayMember::memberId)
+                .filter(member -> member != leader)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    Path directory(final int member) {
+        return root.resolve("node" + member);
+    }
+
+    Path aeronDirectory(final int member) {
+        return root.resolve("aeron" + member);
+    }
+
+    Path journal(final int member) {
+        return MemberConfig.journalOf(directory(member));
+    }
+
+    ClientConfig client(final long clientId) {
+        return ClientConfig.of(clientDriver.aeronDirectoryName())
+                .withGateway(MemberConfig.clientChannel(addresses))
+                .withTimeouts(TIMEOUT_NS, TimeUnit.SECONDS.toNanos(1), TIMEOUT_NS)
+                .withClientId(clientId);
+    }
+
+    void awaitReady() {
+        await("all members ready", () -> running().allMatch(member -> member.state() == NodeState.READY));
+    }
+
+    void awaitNotice(final String part) {
+        await("a notice with: " + part, () -> notices.stream().anyMatch(notice -> notice.contains(part)));
+    }
+
+    void await(final String what, final BooleanSupplier condition) {
+        final long startNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            if (!failures.isEmpty() || System.nanoTime() - startNs > TIMEOUT_NS) {
+                fail("waiting for " + what + ": failures=" + failures + " notices=" + notices + " states="
+                        + running().map(GatewayMember::state).toList());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        }
+    }
+
+    /** Waits for all members, stops them, checks that their journals are equal, and returns the accepted payloads. */
+    List<String> finish() {
+        awaitReady();
+        await(
+                "equal positions",
+                () -> running().mapToLong(GatewayMember::position).distinct().count() == 1);
+        stopAll();
+        assertEquals(List.of(), failures);
+        for (int member = 0; member < MEMBERS; member++) {
+            assertNull(JournalVerifier.verify(journal(member)).violation());
+            assertEquals(fingerprints(0), fingerprints(member));
+        }
+        final List<String> payloads = new ArrayList<>();
+        read(0, record -> {
+            if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
+                payloads.add(record.bytes()
+                        .getStringWithoutLengthAscii(0, record.bytes().capacity())
+                        .strip());
+            }
+        });
+        return payloads;
+    }
+
+    @Override
+    public void onStopped(final int memberId, final Reason reason, final String message, final Throwable cause) {
+        failures.add(reason + " " + message);
+    }
+
+    @Override
+    public void onProgress(final int memberId, final String message) {
+        notices.add(message);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(this::stopAll, clientDriver);
+    }
+
+    private Stream<GatewayMember> running() {
+        return Arrays.stream(members).filter(Objects::nonNull);
+    }
+
+    private List<Integer> fingerprints(final int member) {
+        final List<Integer> fingerprints = new ArrayList<>();
+        final LogicalRecord logical = new LogicalRecord();
+        read(member, record -> fingerprints.add(logical.of(record).fingerprint()));
+        return fingerprints;
+    }
+
+    private void read(final int member, final RecordHandler handler) {
+        try (JournalReader reader = Replay.of(journal(member)).open()) {
+            int polled;
+            do {
+                polled = reader.poll(handler, 1000);
+            } while (polled > 0);
+        }
+    }
+}
