@@ -30,11 +30,14 @@ final class JournalDigest {
     }
 
     void add(final RecordView record) {
+        add(record.position(), record.encoded());
+    }
+
+    void add(final long position, final DirectBuffer bytes) {
         if (positionFirst == 0) {
-            positionFirst = record.position();
+            positionFirst = position;
         }
-        positionLast = record.position();
-        final DirectBuffer bytes = record.encoded();
+        positionLast = position;
         int offset = 0;
         while (offset < bytes.capacity()) {
             if (pieceLength == PIECE_LENGTH) {

@@ -18,6 +18,8 @@ import io.fencegate.app.cores.JitterCommand;
 import io.fencegate.app.cores.PlanCommand;
 import io.fencegate.app.demo.DemoCommand;
 import io.fencegate.app.journal.CheckpointCommand;
+import io.fencegate.app.journal.DigestCommand;
+import io.fencegate.app.journal.ImportCommand;
 import io.fencegate.app.journal.JournalCommand;
 import io.fencegate.app.journal.RepairCommand;
 import io.fencegate.app.journal.RetainCommand;
@@ -135,7 +137,9 @@ public final class Fencegate extends Program {
                 terminal -> new CommandLine(new JournalCommand())
                         .addSubcommand(new CheckpointCommand(terminal))
                         .addSubcommand(new RepairCommand(terminal))
-                        .addSubcommand(new RetainCommand(terminal)));
+                        .addSubcommand(new RetainCommand(terminal))
+                        .addSubcommand(new DigestCommand(terminal))
+                        .addSubcommand(new ImportCommand(terminal)));
         commands.put("keygen", KeygenCommand::new);
         commands.put("credentials", CredentialsCommand::new);
         commands.put("doctor", DoctorCommand::new);

@@ -7,8 +7,8 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.journal.JournalChoice;
 import io.fencegate.app.launch.Lifetime;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalReport;
@@ -142,7 +142,7 @@ public final class AuditCommand implements Callable<Integer> {
         if (Math.max(1, from) > last()) {
             throw new CommandException(ExitCode.USAGE, "the range is empty: --from " + from + " --to " + to);
         }
-        final Path journal = StateDirectory.findJournal(directory);
+        final Path journal = JournalChoice.longest(directory, terminal);
         try {
             if (against != null) {
                 return compare(journal).code();

@@ -1,5 +1,6 @@
 package io.fencegate.app.config;
 
+import io.fencegate.replica.MemberConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,8 @@ public final class Contradictions {
         final List<String> found = new ArrayList<>();
         checkUdp(configuration, found);
         checkMembers(configuration, found);
+        checkGatewayMembers(configuration, found);
+        checkReplicated(configuration, found);
         checkNames(configuration, found);
         if (!found.isEmpty()) {
             throw new ConfigurationException(String.join("; ", found));
@@ -58,12 +61,60 @@ public final class Contradictions {
             found.add("sequencer.members lists " + count + " nodes, but "
                     + said(configuration, Settings.SEQUENCER_NODES) + "; remove sequencer.nodes");
         }
-        for (int i = 0; i < count; i++) {
+        checkPorts("sequencer.members", members, PORTS_PER_MEMBER, found);
+    }
+
+    private static void checkGatewayMembers(final Configuration configuration, final List<String> found) {
+        final List<String> members = configuration.get(Settings.GATEWAY_MEMBERS);
+        final int count = members.size();
+        if (count == 0) {
+            return;
+        }
+        if (count != 3 && count != 5) {
+            found.add("a replicated gateway must have 3 or 5 members: gateway.members lists " + count);
+        }
+        if (!Settings.isReplicated(configuration)) {
+            found.add("gateway.members is set, but " + said(configuration, Settings.JOURNAL_DURABILITY)
+                    + "; set journal.durability=replicated, or remove gateway.members");
+        }
+        if (configuration.get(Settings.GATEWAY_NODES).map(Majority::count).orElse(count) != count) {
+            found.add("gateway.members lists " + count + " members, but " + said(configuration, Settings.GATEWAY_NODES)
+                    + "; remove gateway.nodes or --gateways");
+        }
+        checkPorts("gateway.members", members, MemberConfig.PORTS, found);
+    }
+
+    private static void checkReplicated(final Configuration configuration, final List<String> found) {
+        if (!Settings.isReplicated(configuration)) {
+            return;
+        }
+        final String origin = configuration.origin(Settings.JOURNAL_DURABILITY);
+        final boolean isChosen = !origin.equals(Configuration.DEFAULT_ORIGIN) && !origin.startsWith("profile ");
+        final boolean isOther = !Settings.REPLICATED.equalsIgnoreCase(configuration.text(Settings.JOURNAL_DURABILITY));
+        if (isChosen && isOther || configuration.get(Settings.GATEWAY_NODES).equals(Optional.of(Majority.ONE))) {
+            found.add(said(configuration, Settings.GATEWAY_NODES) + " contradicts "
+                    + said(configuration, Settings.JOURNAL_DURABILITY)
+                    + "; 3 or 5 gateways need replicated, and 1 needs process or disk");
+        }
+        if (configuration.get(Settings.GATEWAY_UDP_REQUESTS).isPresent()) {
+            found.add("a replicated gateway takes its ports from gateway.members, but "
+                    + said(configuration, Settings.GATEWAY_UDP_REQUESTS)
+                    + "; remove gateway.udp.requests and gateway.udp.answers");
+        }
+        if (configuration.get(Settings.JOURNAL_DIRECTORY).isPresent()) {
+            found.add("a gateway member keeps its journal beside its Raft log under --dir, but "
+                    + said(configuration, Settings.JOURNAL_DIRECTORY) + "; remove journal.directory");
+        }
+    }
+
+    private static void checkPorts(
+            final String setting, final List<String> members, final int ports, final List<String> found) {
+        for (int i = 0; i < members.size(); i++) {
             for (int j = 0; j < i; j++) {
                 if (host(members.get(i)).equals(host(members.get(j)))
-                        && Math.abs(port(members.get(i)) - port(members.get(j))) < PORTS_PER_MEMBER) {
-                    found.add("two nodes of sequencer.members share ports: " + members.get(j) + " and " + members.get(i)
-                            + "; each uses " + PORTS_PER_MEMBER + " consecutive ports");
+                        && Math.abs(port(members.get(i)) - port(members.get(j))) < ports) {
+                    found.add("two nodes of " + setting + " share ports: " + members.get(j) + " and " + members.get(i)
+                            + "; each uses " + ports + " consecutive ports");
                 }
             }
         }

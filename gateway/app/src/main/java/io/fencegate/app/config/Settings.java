@@ -1,5 +1,7 @@
 package io.fencegate.app.config;
 
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
@@ -20,6 +22,8 @@ import java.util.Optional;
  * <p>Constants; any thread.
  */
 public final class Settings {
+    static final String REPLICATED = "replicated";
+
     private static final long MIB = 1L << 20;
     private static final long DAY_MS = 24 * 60 * 60 * 1_000L;
 
@@ -75,14 +79,15 @@ public final class Settings {
             Readers.optional(Readers.path()),
             "Directory of the gateway's journal. Empty: journal/ under --dir.");
 
-    /** What an accepted write survives. */
+    /** What an accepted write survives. A member syncs, so {@code replicated} reads as DISK; see {@link #isReplicated}. */
     public static final Setting<Durability> JOURNAL_DURABILITY = new Setting<>(
             "journal.durability",
             "process",
-            Readers.choice(Durability.class),
+            Settings::readDurability,
             "Failure that an accepted write survives. process:"
                     + " a gateway crash (kill -9), but not power loss. disk:"
-                    + " power loss too, because the write is synced before it is acknowledged.");
+                    + " power loss too, because the write is synced before it is acknowledged. replicated:"
+                    + " also the loss of a minority of 3 or 5 gateway members, with their disks.");
 
     /** Length of the journal's files. */
     public static final Setting<Long> JOURNAL_SEGMENT_LENGTH = new Setting<>(
@@ -137,6 +142,47 @@ public final class Settings {
             Readers.optional(Readers.endpoint()),
             "UDP host:port of the gateway's control endpoint, from which clients receive responses."
                     + " Set it together with gateway.udp.requests.");
+
+    /** The size of a replicated gateway in one process. */
+    public static final Setting<Optional<Majority>> GATEWAY_NODES = new Setting<>(
+            "gateway.nodes",
+            "",
+            Readers.optional(Majority::read),
+            "Number of gateways that fencegate up runs: 1, or 3 or 5 members of a replicated gateway."
+                    + " Empty: 1, or with journal.durability=replicated those in gateway.members, or else 3.");
+
+    /** Where the members of a replicated gateway listen. */
+    public static final Setting<List<String>> GATEWAY_MEMBERS = new Setting<>(
+            "gateway.members",
+            "",
+            Readers.list(Readers.endpoint()),
+            "Addresses of the 3 or 5 members of a replicated gateway in node order, as host:port,host:port,host:port."
+                    + " Each member uses six consecutive UDP ports, starting at its port, and the last one for TCP too."
+                    + " Required with --node. Empty: free ports on localhost.");
+
+    /** A member's snapshot interval. */
+    public static final Setting<Long> GATEWAY_SNAPSHOT_LENGTH = new Setting<>(
+            "gateway.snapshot.length",
+            "64m",
+            Readers.size(MaintenanceConfig.SNAPSHOT_LENGTH_MIN, MaintenanceConfig.SNAPSHOT_LENGTH_MAX),
+            "Growth of a replicated gateway's Raft log, 64k to 1t, after which the leader takes the next snapshot."
+                    + " A member keeps about three times this much log.");
+
+    /** Cores of a member. */
+    public static final Setting<List<Integer>> GATEWAY_CORES = new Setting<>(
+            "gateway.cores",
+            "",
+            Readers.list(Readers.integer(0, 1023)),
+            "Cores for a gateway member's threads, in the order of sequencer.cores. The service thread runs the"
+                    + " event loop. Unlisted threads are not pinned. A single gateway uses threads.cores instead.");
+
+    /** How a member's threads wait. */
+    public static final Setting<IdlePolicy> GATEWAY_IDLE = new Setting<>(
+            "gateway.idle",
+            "wake",
+            Readers.choice(IdlePolicy.class),
+            "Idle strategy of a gateway member's threads, with the values of sequencer.idle. spin needs four cores in"
+                    + " gateway.cores and one member per process. A single gateway uses threads.idle instead.");
 
     /** Who may log in at the gateway. */
     public static final Setting<Optional<Path>> GATEWAY_CREDENTIALS_FILE = new Setting<>(
@@ -301,7 +347,8 @@ public final class Settings {
             "",
             Readers.gatewayChannel(),
             "Aeron channel to the gateway: aeron:ipc, or aeron:udp?endpoint=host:port|control=host:port,"
-                    + " where endpoint is gateway.udp.requests and control is gateway.udp.answers. Empty:"
+                    + " where endpoint is gateway.udp.requests and control is gateway.udp.answers."
+                    + " For a replicated gateway, the UDP channels of all members, separated by commas. Empty:"
                     + " no gateway.");
 
     /** As whom a client logs in. */
@@ -353,6 +400,27 @@ public final class Settings {
     private Settings() {}
 
     /**
+     * Whether a configuration asks for a replicated gateway.
+     *
+     * @param configuration to look at
+     * @return true with {@code journal.durability=replicated}, or more than one of {@code gateway.nodes}
+     */
+    public static boolean isReplicated(final Configuration configuration) {
+        return REPLICATED.equalsIgnoreCase(configuration.text(JOURNAL_DURABILITY))
+                || configuration.get(GATEWAY_NODES).orElse(Majority.ONE) != Majority.ONE;
+    }
+
+    private static Durability readDurability(final String text) {
+        try {
+            return REPLICATED.equalsIgnoreCase(text)
+                    ? Durability.DISK
+                    : Readers.choice(Durability.class).read(text);
+        } catch (final IllegalArgumentException unknown) {
+            throw new IllegalArgumentException(unknown.getMessage() + ", " + REPLICATED, unknown);
+        }
+    }
+
+    /**
      * Every setting, Aeron's own included.
      *
      * @return in the order in which {@code --print-config} shows them
@@ -384,6 +452,11 @@ public final class Settings {
                 PAYLOAD_LENGTH_MAX,
                 GATEWAY_UDP_REQUESTS,
                 GATEWAY_UDP_ANSWERS,
+                GATEWAY_NODES,
+                GATEWAY_MEMBERS,
+                GATEWAY_SNAPSHOT_LENGTH,
+                GATEWAY_CORES,
+                GATEWAY_IDLE,
                 GATEWAY_CREDENTIALS_FILE,
                 GATEWAY_SESSIONS,
                 GATEWAY_WARM_UP,

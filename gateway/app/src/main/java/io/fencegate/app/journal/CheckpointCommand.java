@@ -6,7 +6,7 @@ import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
             "Write a checkpoint to shorten the next gateway start.",
             "The checkpoint covers all records synced to disk, so the next start replays only"
                     + " later ones. The gateway may be running; it also writes checkpoints automatically."
+                    + " If DIR holds several members, prints a line for each."
         },
         footer = {
             "",
@@ -57,7 +58,11 @@ public final class CheckpointCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Checkpoint checkpoint = write();
+        GatewayDirectory.findJournals(directory).forEach(journal -> print(write(journal)));
+        return ExitCode.DONE.code();
+    }
+
+    private void print(final Checkpoint checkpoint) {
         terminal.print(
                 output.json()
                         ? new JsonObject()
@@ -67,12 +72,11 @@ public final class CheckpointCommand implements Callable<Integer> {
                                 .toString()
                         : "checkpoint=" + checkpoint.position() + " generation=" + checkpoint.generation()
                                 + " resources=" + checkpoint.resources());
-        return ExitCode.DONE.code();
     }
 
-    private Checkpoint write() {
+    private Checkpoint write(final Path journal) {
         try {
-            return JournalCheckpoint.write(StateDirectory.findJournal(directory), 0);
+            return JournalCheckpoint.write(journal, 0);
         } catch (final JournalForeignException | JournalInUseException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 /** {@code journal}: what is done to a journal beside its gateway. */
 @Command(
         name = "journal",
-        description = "Checkpoint, repair or trim a journal.",
+        description = "Checkpoint, repair, trim, hash or import a journal.",
         footer = {
             "",
             "Example:",

@@ -7,10 +7,10 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalLoss;
 import io.fencegate.journal.JournalRepair;
+import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.UncheckedIOException;
@@ -39,6 +39,9 @@ import picocli.CommandLine.Parameters;
                     + " use by a gateway; 4 damage found."
         })
 public final class RepairCommand implements Callable<Integer> {
+    private static final String MEMBER_ADVICE = "stop the member, delete its directory (gateway/nodeI) and start it:"
+            + " it copies the journal from the others. If a majority is lost, see: fencegate journal import --help";
+
     private final Terminal terminal;
 
     @Mixin
@@ -65,10 +68,16 @@ public final class RepairCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Path journal = StateDirectory.findJournal(directory);
+        final Path journal = JournalChoice.only(directory);
         final JournalRepair repair = new JournalRepair(journal);
         try {
-            return (cutAt == null ? look(repair) : cut(repair, journal)).code();
+            final JournalRole role = JournalRole.of(journal);
+            final boolean isMember = !role.equals(JournalRole.SINGLE) && !role.equals(JournalRole.RETIRED);
+            if (isMember && cutAt != null) {
+                throw new CommandException(
+                        ExitCode.USAGE, "cannot truncate a member's journal: dir=" + journal + "; " + MEMBER_ADVICE);
+            }
+            return (cutAt == null ? look(repair, isMember) : cut(repair, journal)).code();
         } catch (final JournalForeignException | JournalInUseException | IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {
@@ -78,7 +87,7 @@ public final class RepairCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode look(final JournalRepair repair) {
+    private ExitCode look(final JournalRepair repair, final boolean isMember) {
         final JournalRepair.Finding finding = repair.look();
         final JournalCorruptException damage = finding.damage();
         if (damage == null) {
@@ -100,7 +109,7 @@ public final class RepairCommand implements Callable<Integer> {
         if (finding.loss() != null) {
             tell(finding.loss(), "would be lost");
         }
-        terminal.say(advice(finding));
+        terminal.say(isMember ? MEMBER_ADVICE : advice(finding));
         return ExitCode.VIOLATION;
     }
 

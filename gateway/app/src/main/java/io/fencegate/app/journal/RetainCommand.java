@@ -9,7 +9,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Readers;
 import io.fencegate.app.config.SettingReader;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalRetention;
@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "Remove old journal segments.",
             "All fences and each resource's last record are kept. The gateway may be running;"
                     + " it does this automatically if journal.retain.length or journal.retain.age is set."
+                    + " If DIR holds several members, prints a line for each."
         },
         footer = {
             "",
@@ -99,7 +100,11 @@ public final class RetainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Path journal = StateDirectory.findJournal(directory);
+        GatewayDirectory.findJournals(directory).forEach(this::retain);
+        return ExitCode.DONE.code();
+    }
+
+    private void retain(final Path journal) {
         try {
             final JournalRetention.Removed removed = remove(journal);
             terminal.print(
@@ -117,7 +122,6 @@ public final class RetainCommand implements Callable<Integer> {
                         + " would be removed, except for each resource's last record;"
                         + " segments and bytes count only the space that would be freed");
             }
-            return ExitCode.DONE.code();
         } catch (final JournalForeignException | JournalInUseException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {

@@ -193,6 +193,10 @@ public final class Gateways {
                     + cut.salvaged() + "; the data remains in that file, and is copied to the journal's aside/"
                     + " if there is space");
         }
+        announceAccess(configuration, hasKey, terminal);
+    }
+
+    static void announceAccess(final Configuration configuration, final boolean hasKey, final Terminal terminal) {
         if (!hasKey) {
             terminal.say("the gateway has no seal key: any client can forge a token and fence others;"
                     + " set seal.key.file");

@@ -29,6 +29,7 @@ import java.util.zip.CRC32C;
  *   fencegate-driver-CRC            of a gateway and the clients of its machine
  *   fencegate-sequencer-CRC-node0   of a node of a sequencer within one process
  *   fencegate-node0-CRC             of a node of a deployed sequencer
+ *   fencegate-gateway0-CRC          of a member of a replicated gateway
  * </pre>
  *
  * <p>The main thread.
@@ -91,6 +92,19 @@ public final class SharedMemory {
      */
     public Path deployedNode(final Path directory, final int node) {
         return parent.resolve("fencegate-node" + node + "-" + crc(directory));
+    }
+
+    /**
+     * Where the driver of a replicated gateway's member keeps its buffers. If shared memory is small, that is in the
+     * system's directory.
+     *
+     * @param directory of the system
+     * @param id of the member
+     * @return the driver's folder, which may be missing
+     */
+    public Path gatewayMember(final Path directory, final int id) {
+        return (isSmall(parent) ? overflow(StateDirectory.sequencer(directory)) : parent)
+                .resolve("fencegate-gateway" + id + "-" + crc(directory));
     }
 
     /** Where a system's driver puts logs once it has mapped half of the shared memory; empty unless that is small. */

@@ -24,6 +24,7 @@ import java.nio.file.StandardOpenOption;
  *   DIR/sequencer/             the sequencer's logs and snapshots
  *   DIR/buffers/               media driver files that a small shared memory has no room for; only while it runs
  *   DIR/journal/               the gateway's journal: what `audit` reads
+ *   DIR/gateway/               the members of a replicated gateway; see {@link GatewayDirectory}
  *   DIR/journal.begun          there once the gateway had a journal: from then on a missing one is one that is gone
  * </pre>
  *
@@ -129,11 +130,16 @@ public final class StateDirectory implements AutoCloseable {
      * @throws CommandException USAGE if that cannot be written down
      */
     public static void markJournal(final Path directory) {
-        if (hadJournal(directory)) {
+        mark(directory, JOURNAL_MARK);
+    }
+
+    /** Durably creates an empty file, unless it exists. */
+    static void mark(final Path directory, final String name) {
+        if (Files.exists(directory.resolve(name))) {
             return;
         }
         try {
-            Files.createFile(directory.resolve(JOURNAL_MARK));
+            Files.createFile(directory.resolve(name));
             JournalDirectory.sync(directory);
         } catch (final IOException unusable) {
             throw new CommandException(

@@ -1,5 +1,7 @@
 package io.fencegate.app.roles;
 
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -7,6 +9,8 @@ import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.GatewayMembers;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.app.launch.SealKeyFile;
 import java.nio.file.Path;
@@ -14,24 +18,35 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code gateway}: takes fenced writes. */
 @Command(
         name = "gateway",
         description = {
             "Run a gateway, which checks tokens and journals writes.",
-            "Needs a running media driver with the same --dir (or aeron.dir)." + " Runs until Ctrl-C or SIGTERM."
+            "A single gateway needs a running media driver with the same --dir (or aeron.dir). With --node, runs one"
+                    + " member of a replicated gateway, which has its own." + " Runs until Ctrl-C or SIGTERM."
         },
         footer = {
             "",
             "Example of a first start (omit --floor afterwards):",
             "  $ fencegate gateway --dir /var/lib/fencegate --config gateway.properties --floor 0",
             "",
+            "Example, on the second of three machines:",
+            "  $ fencegate gateway --node 1 --dir /var/lib/fencegate --config gateway.properties",
+            "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, or directory in use; 4 the journal is damaged;"
-                    + " 5 internal error or failed disk sync; 6 media driver not running or lost."
+                    + " 5 internal error or failed disk sync; 6 media driver not running or lost, or a member was paused too long."
         })
 public final class GatewayCommand extends RoleCommand {
+    @Option(
+            names = "--node",
+            paramLabel = "I",
+            description = "Run member I of a replicated gateway, counting from 0 in gateway.members.")
+    private Integer node;
+
     @Mixin
     private FloorOption floor;
 
@@ -51,6 +66,18 @@ public final class GatewayCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+        if (node != null) {
+            final String channel = GatewayMembers.one(configuration, directory, terminal(), node)
+                    .launch(SealKeyFile.configured(configuration), floor.floor(), assembly);
+            return new Endpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
+        }
+        if (Settings.isReplicated(configuration)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a replicated gateway runs one process for each member; pass --node I,"
+                            + " or run all members here with: fencegate up --gateways 3");
+        }
+        GatewayDirectory.requireSingle(directory);
         final Optional<Pinning> pinning = Pinning.of(configuration);
         final String aeronDirectory =
                 Drivers.directory(configuration, directory).toString();

@@ -8,6 +8,8 @@ import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.GatewayMembers;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.Sequencers;
@@ -16,6 +18,7 @@ import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -43,6 +46,12 @@ public final class UpCommand extends RoleCommand {
     @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
     private String nodes;
 
+    @Option(
+            names = "--gateways",
+            paramLabel = "N",
+            description = "Number of gateways: 1 (default), or 3 or 5 members of a replicated gateway.")
+    private String gateways;
+
     @Mixin
     private FloorOption floor;
 
@@ -57,7 +66,14 @@ public final class UpCommand extends RoleCommand {
 
     @Override
     protected Map<String, String> flags() {
-        return nodes == null ? Map.of() : Map.of(Settings.SEQUENCER_NODES.name(), nodes);
+        final Map<String, String> flags = new HashMap<>();
+        if (nodes != null) {
+            flags.put(Settings.SEQUENCER_NODES.name(), nodes);
+        }
+        if (gateways != null) {
+            flags.put(Settings.GATEWAY_NODES.name(), gateways);
+        }
+        return flags;
     }
 
     @Override
@@ -65,7 +81,14 @@ public final class UpCommand extends RoleCommand {
         final Optional<Pinning> pinning = Pinning.of(configuration);
         // 1. The folder is ours, and has a key.
         assembly.add(StateDirectory.claim(directory, "up"));
-        final Floor told = Gateways.floorOf(configuration, directory, floor.floor());
+        final GatewayMembers members =
+                Settings.isReplicated(configuration) ? GatewayMembers.all(configuration, directory, terminal()) : null;
+        if (members == null) {
+            GatewayDirectory.requireSingle(directory);
+        }
+        final Floor told = members == null
+                ? Gateways.floorOf(configuration, directory, floor.floor())
+                : GatewayDirectory.floorOf(directory, floor.floor());
         final SealKeyFile keys = keys(configuration, directory);
 
         // 2. What moves the messages of the gateway and its clients.
@@ -79,12 +102,17 @@ public final class UpCommand extends RoleCommand {
         Admissions.announce(admission, terminal());
 
         // 4. What fences.
-        Gateways.announce(
-                Gateways.launch(
-                        configuration, directory, aeronDirectory, Optional.of(keys), told, terminal(), assembly),
-                configuration,
-                true,
-                terminal());
+        final String channel = members == null ? Gateways.CHANNEL : members.launch(Optional.of(keys), told, assembly);
+        if (members == null) {
+            Gateways.announce(
+                    Gateways.launch(
+                            configuration, directory, aeronDirectory, Optional.of(keys), told, terminal(), assembly),
+                    configuration,
+                    true,
+                    terminal());
+        } else {
+            GatewayDirectory.mark(directory, members.count());
+        }
         StateDirectory.markJournal(directory);
         pinning.map(Pinning::apply).ifPresent(terminal()::say);
 
@@ -92,7 +120,7 @@ public final class UpCommand extends RoleCommand {
         final Endpoints endpoints = new Endpoints()
                 .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
                 .with(Settings.CLIENT_SEQUENCER_ENDPOINTS, sequencer)
-                .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);
+                .with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
         configuration
                 .get(Settings.MEMORY_DIRECTORY)
                 .ifPresent(memory -> endpoints.with(Settings.MEMORY_DIRECTORY, memory.toString()));

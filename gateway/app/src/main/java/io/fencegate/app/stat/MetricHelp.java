@@ -42,6 +42,15 @@ final class MetricHelp {
             case "replays" -> "Replays in progress.";
             case "replaysRefused" -> "Replays refused or ended early by the gateway, by verdict.";
             case "clientsRefused" -> "Clients refused before their first request, by verdict.";
+            case "leadershipTerm",
+                    "elections",
+                    "positionCommitted",
+                    "positionSnapshot",
+                    "positionLogStart",
+                    "snapshotsFailed",
+                    "membersHeard",
+                    "strangersHeard",
+                    "errors" -> sequencer(counter);
             default -> "Gateway counter: " + words(counter) + ".";
         };
     }

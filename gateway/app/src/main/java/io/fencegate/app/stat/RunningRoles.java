@@ -7,6 +7,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.SharedMemory;
 import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.storage.GatewayErrors;
@@ -20,6 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds the roles of a system that run on this machine, and reads what they count from their media drivers' files.
@@ -39,8 +41,10 @@ final class RunningRoles {
 
     private final Path driver;
     private final List<Path> nodes;
+    private final List<Path> members;
 
-    private RunningRoles(final Path driver, final List<Path> nodes) {
+    private RunningRoles(final Path driver, final List<Path> nodes, final List<Path> members) {
+        this.members = members;
         this.driver = driver;
         this.nodes = nodes;
     }
@@ -57,7 +61,10 @@ final class RunningRoles {
                 configuration
                         .get(Settings.CLIENT_AERON_DIRECTORY)
                         .orElseGet(() -> Drivers.directory(configuration, directory)),
-                SharedMemory.of(configuration).nodes(StateDirectory.sequencer(directory)));
+                SharedMemory.of(configuration).nodes(StateDirectory.sequencer(directory)),
+                IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
+                        .mapToObj(id -> SharedMemory.of(configuration).gatewayMember(directory, id))
+                        .toList());
     }
 
     /**
@@ -69,6 +76,11 @@ final class RunningRoles {
     List<RoleStat> read() {
         final List<RoleStat> roles = new ArrayList<>();
         readDriver(roles);
+        for (int id = 0; id < members.size(); id++) {
+            if (roles.isEmpty() || Files.isExecutable(members.get(id))) {
+                readMember(id, roles);
+            }
+        }
         // A group that shares the gateway's driver has no access to the nodes.
         roles.addAll(readEach(
                 roles.isEmpty()
@@ -99,6 +111,31 @@ final class RunningRoles {
             }
         }
         return roles;
+    }
+
+    private void readMember(final int id, final List<RoleStat> roles) {
+        final Path aeronDirectory = members.get(id);
+        try (CountersFile counters = CountersFile.open(aeronDirectory)) {
+            if (counters == null) {
+                return;
+            }
+            final RoleStat member = new RoleStat("gateway", "node" + id);
+            member.put("pid", counters.pid());
+            MemberCounters.read(counters, member);
+            counters.forEach((typeId, key, label, value) -> {
+                final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
+                if (counter != null) {
+                    put(member, counter, label, value);
+                }
+            });
+            GatewayErrors.read(
+                    aeronDirectory,
+                    (count, first, last, error) -> member.add("errorLog", CountersFile.firstLine(error), count));
+            member.rises("errorLog");
+            roles.add(member);
+        } catch (final IOException unreadable) {
+            throw unreadable(aeronDirectory, unreadable);
+        }
     }
 
     private void readDriver(final List<RoleStat> roles) {

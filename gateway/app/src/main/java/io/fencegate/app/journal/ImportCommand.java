@@ -1,0 +1,167 @@
+package io.fencegate.app.journal;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.FloorMissingException;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalImport;
+import io.fencegate.journal.JournalInUseException;
+import io.fencegate.journal.JournalReport;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.replica.MemberConfig;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code journal import SOURCE}: starts a replicated gateway from an existing journal. */
+@Command(
+        name = "import",
+        description = {
+            "Import a journal into a new replicated gateway.",
+            "Copies and verifies the journal of a stopped gateway into one member's directory under --dir, and"
+                    + " retires the source, which can be read but never serves again. The other members start empty"
+                    + " and copy it. If the command is interrupted, run it again."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate journal import /var/lib/fencegate --dir /var/lib/fencegate",
+            "",
+            "Exit codes: 0 imported; 2 invalid usage, the source is in use or retired, the member has data, a floor"
+                    + " is needed, or the disk is full; 4 the source is damaged."
+        })
+public final class ImportCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    @Parameters(paramLabel = "SOURCE", description = "Journal directory, or the data directory that contains it.")
+    private Path source;
+
+    @Option(names = "--node", paramLabel = "I", description = "The member that gets the journal. Default: 0.")
+    private int node;
+
+    @Option(
+            names = "--floor",
+            paramLabel = "TOKEN",
+            description = "Token floor: refuse all tokens below TOKEN. Required if SOURCE is a surviving member's"
+                    + " journal or a copy; use a newly issued token, or 0 if no fence can be missing.")
+    private String floor;
+
+    /**
+     * The command.
+     *
+     * @param terminal that it talks to
+     */
+    public ImportCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        return options.run(terminal, output.json(), Map.of(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
+        if (node < 0 || node >= GatewayDirectory.MEMBERS_MAX) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "no such member: --node " + node + "; expected 0 to " + (GatewayDirectory.MEMBERS_MAX - 1));
+        }
+        final Path directory = options.directory(terminal);
+        final Path journal = MemberConfig.journalOf(GatewayDirectory.member(directory, node));
+        final Path from = JournalChoice.only(source);
+        final StateDirectory claim = StateDirectory.claim(directory, "import");
+        try {
+            requireNoCluster(directory);
+            print(importInto(from, journal, configuration), journal);
+        } finally {
+            claim.close();
+        }
+        terminal.say("imported; the source is retired. Start member " + node
+                + " here, and all the others with empty directories");
+        return ExitCode.DONE.code();
+    }
+
+    /** A second journal, or an old Raft log, on any member would contradict the imported one. */
+    private void requireNoCluster(final Path directory) {
+        for (int id = 0; id < GatewayDirectory.MEMBERS_MAX; id++) {
+            final Path member = GatewayDirectory.member(directory, id);
+            final Path journal = MemberConfig.journalOf(member);
+            final boolean hasOther = id != node && (Files.exists(journal) || JournalImport.isUnfinished(journal));
+            if (hasOther || Files.exists(member.resolve("cluster"))) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "the member already has data: dir=" + member + "; an import starts a new cluster: stop all"
+                                + " members and move their directories away, or choose another --dir");
+            }
+        }
+    }
+
+    private JournalReport importInto(final Path from, final Path journal, final Configuration configuration) {
+        final JournalConfig config = new JournalConfig(
+                journal,
+                configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
+                configuration.get(Settings.JOURNAL_FREE_FLOOR),
+                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        try {
+            return JournalImport.run(from, config, floor());
+        } catch (final FloorMissingException missing) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    missing.getMessage() + "; pass --floor TOKEN with a newly issued token (fencegate acquire ANY-NAME"
+                            + " --ttl 1s --json), or --floor 0 if no fence can be missing");
+        } catch (final JournalInUseException | JournalForeignException refused) {
+            throw new CommandException(ExitCode.USAGE, refused.getMessage());
+        } catch (final UncheckedIOException failed) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    Failures.describe(failed) + "; nothing was lost: fix the cause and run this command again");
+        } catch (final JournalCorruptException damaged) {
+            throw new CommandException(
+                    ExitCode.VIOLATION,
+                    damaged.getMessage() + "; nothing was imported; see: fencegate journal repair " + from);
+        }
+    }
+
+    private Floor floor() {
+        if (floor == null) {
+            return Floor.UNTOLD;
+        }
+        return "0".equals(floor) ? Floor.NONE : new Floor(Shapes.parseToken(floor));
+    }
+
+    private void print(final JournalReport report, final Path journal) {
+        terminal.print(
+                output.json()
+                        ? new JsonObject()
+                                .put("positionLast", report.positionLast())
+                                .put("resources", report.resources())
+                                .put("journal", journal.toString())
+                                .toString()
+                        : "positionLast=" + report.positionLast() + " resources=" + report.resources() + " journal="
+                                + journal);
+    }
+}

@@ -1,0 +1,217 @@
+package io.fencegate.app.launch;
+
+import io.fencegate.app.cli.Aside;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.cluster.DirectoryInUseException;
+import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.integrity.CorruptFileException;
+import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.core.login.Credentials;
+import io.fencegate.journal.Floor;
+import io.fencegate.replica.GatewayMember;
+import io.fencegate.replica.MemberConfig;
+import io.fencegate.storage.GatewayConfig;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Starts the members of a replicated gateway: all of them in this process, or one.
+ *
+ * <p>The main thread.
+ */
+public final class GatewayMembers {
+    private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long HINT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final Configuration configuration;
+    private final Path directory;
+    private final Terminal terminal;
+    private final List<MemberAddress> addresses;
+    private final List<Integer> ids;
+    private final MemberSettings settings;
+
+    private GatewayMembers(
+            final Configuration configuration,
+            final Path directory,
+            final Terminal terminal,
+            final List<MemberAddress> addresses,
+            final List<Integer> ids) {
+        this.configuration = configuration;
+        this.directory = directory;
+        this.terminal = terminal;
+        this.addresses = addresses;
+        this.ids = ids;
+        settings = new MemberSettings(configuration, ids.size());
+        Gateways.requireHeap(
+                configuration.get(Settings.GATEWAY_SESSIONS),
+                Runtime.getRuntime().maxMemory());
+        ids.forEach(id -> GatewayDirectory.requireMember(configuration, directory, id));
+    }
+
+    /**
+     * Checks the settings and the directory for running all members here. Starts nothing.
+     *
+     * @throws CommandException USAGE if they do not fit
+     */
+    public static GatewayMembers all(final Configuration configuration, final Path directory, final Terminal terminal) {
+        final List<MemberAddress> addresses = MemberAddresses.local(configuration);
+        GatewayDirectory.requireCount(directory, addresses.size());
+        final List<Integer> ids = IntStream.range(0, addresses.size()).boxed().toList();
+        return new GatewayMembers(configuration, directory, terminal, addresses, ids);
+    }
+
+    /**
+     * Checks the settings and the directory for running one member here. Starts nothing.
+     *
+     * @throws CommandException USAGE if they do not fit
+     */
+    public static GatewayMembers one(
+            final Configuration configuration, final Path directory, final Terminal terminal, final int id) {
+        return new GatewayMembers(
+                configuration, directory, terminal, MemberAddresses.deployed(configuration, id), List.of(id));
+    }
+
+    /** Returns the size of the cluster. */
+    public int count() {
+        return addresses.size();
+    }
+
+    /**
+     * Starts the members, and waits until they have joined their cluster.
+     *
+     * @param keys the seal keys
+     * @param floor the token floor, if member 0 has to create the journal
+     * @param assembly that closes the members
+     * @return the gateway channel for clients
+     * @throws CommandException USAGE if a directory cannot be used, NOT_REACHABLE if all members run here and elect no
+     *     leader
+     */
+    public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Assembly assembly) {
+        final SealKey.Source source = keys.<SealKey.Source>map(file -> new ToldKeys(file::live, terminal))
+                .orElseGet(SealKey.Source::of);
+        source.read();
+        final SharedMemory memory = SharedMemory.of(configuration);
+        SharedMemory.require(
+                ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());
+        final List<GatewayMember> members = new ArrayList<>();
+        for (final int id : ids) {
+            final Path aeronDirectory = memory.gatewayMember(directory, id);
+            final Credentials credentials = Admissions.ofGateway(configuration, terminal);
+            final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
+                    .withCredentials(credentials);
+            members.add(assembly.add(launch(id, aeronDirectory, gateway, floor)));
+            SharedMemory.protect(aeronDirectory);
+        }
+        if (members.size() == 1) {
+            awaitReady(members.get(0), assembly);
+        } else {
+            awaitLeader(members, assembly);
+        }
+        for (final GatewayMember member : members) {
+            terminal.say("gateway member started: node=" + member.memberId() + " members=" + count() + " leader="
+                    + member.isLeader() + " position=" + member.position());
+        }
+        Gateways.announceAccess(configuration, keys.isPresent(), terminal);
+        return MemberConfig.clientChannel(addresses);
+    }
+
+    private GatewayMember launch(
+            final int id, final Path aeronDirectory, final GatewayConfig gateway, final Floor floor) {
+        final Path own = GatewayDirectory.member(directory, id);
+        try {
+            final MemberConfig config = MemberConfig.of(id, addresses, own, aeronDirectory)
+                    .withGateway(gateway)
+                    .withFloor(floor);
+            return GatewayMember.launch(settings.apply(config), new Listener());
+        } catch (final CorruptFileException damaged) {
+            throw new CommandException(
+                    ExitCode.VIOLATION,
+                    damaged.getMessage() + "; delete " + own + ", and the member copies its data from the others");
+        } catch (final DirectoryInUseException | IllegalArgumentException unusable) {
+            throw new CommandException(ExitCode.USAGE, unusable.getMessage());
+        } catch (final UncheckedIOException unusable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot use the member's directory: dir=" + own + " reason=" + Failures.describe(unusable)
+                            + "; make sure that it is a writable directory, or choose another one with --dir");
+        }
+    }
+
+    private void awaitReady(final GatewayMember member, final Assembly assembly) {
+        final MemberAddress own = addresses.get(member.memberId());
+        NodeState reported = NodeState.READY;
+        while (!await(() -> member.state() == NodeState.READY, HINT_NS, assembly)) {
+            if (member.state() != reported) {
+                reported = member.state();
+                terminal.say("gateway: member " + member.memberId() + " is still " + reported
+                        + "; check that the other members are running and can reach UDP ports " + own.consensusPort()
+                        + "-" + own.archivePort() + " and TCP port " + own.archivePort() + " of " + own.host());
+            }
+        }
+    }
+
+    /** Copying or recovering a journal takes as long as it takes, so the timeout runs only while none does. */
+    private static void awaitLeader(final List<GatewayMember> members, final Assembly assembly) {
+        final BooleanSupplier isUp = () -> members.stream().anyMatch(GatewayMember::isLeader)
+                && members.stream().allMatch(member -> member.state() == NodeState.READY);
+        long positionsBefore = -1;
+        while (!await(isUp, LEADER_TIMEOUT_NS, assembly)) {
+            final long positions =
+                    members.stream().mapToLong(GatewayMember::position).sum();
+            if (positions == positionsBefore
+                    && members.stream().noneMatch(member -> member.state() == NodeState.SEEDING)) {
+                throw new CommandException(
+                        ExitCode.NOT_REACHABLE,
+                        "the gateway's members did not form a cluster in time: states="
+                                + members.stream().map(GatewayMember::state).toList());
+            }
+            positionsBefore = positions;
+        }
+    }
+
+    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Assembly assembly) {
+        final long beganNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            assembly.checkWanted();
+            if (System.nanoTime() - beganNs > timeoutNs) {
+                return false;
+            }
+            LockSupport.parkNanos(READY_POLL_NS);
+        }
+        return true;
+    }
+
+    /** Ends the process when a member fails, and prints its notices. */
+    private static final class Listener implements NodeListener {
+        @Override
+        public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
+            final ExitCode exitCode = switch (reason) {
+                case CONFIGURATION -> ExitCode.USAGE;
+                case DIRECTORY_OUTDATED, FILE_DAMAGED -> ExitCode.VIOLATION;
+                case SERVICE_FAILED -> ExitCode.IMPOSSIBLE;
+                case COMPONENT_LOST -> ExitCode.LOST;
+            };
+            FailStop.stop(exitCode, message, cause);
+        }
+
+        @Override
+        public void onProgress(final int member, final String message) {
+            Aside.say(() -> System.err.println("fencegate: gateway: " + message));
+        }
+    }
+}

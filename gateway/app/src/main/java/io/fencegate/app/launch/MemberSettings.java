@@ -1,0 +1,52 @@
+package io.fencegate.app.launch;
+
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.ConfigurationException;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.ThreadsMode;
+import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.Threading;
+import io.fencegate.replica.MemberConfig;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** The thread and log settings of a replicated gateway's members. */
+final class MemberSettings {
+    private final Threading threading;
+    private final MaintenanceConfig maintenance;
+
+    /** Throws a {@link ConfigurationException} if the settings do not fit this host, or so many members in a process. */
+    MemberSettings(final Configuration configuration, final int membersHere) {
+        if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.SHARED) {
+            throw new ConfigurationException("threads.mode=" + configuration.text(Settings.THREADS_MODE) + " ("
+                    + configuration.origin(Settings.THREADS_MODE) + ") applies only to a single gateway;"
+                    + " use --profile laptop, and place a member's threads with gateway.cores and gateway.idle");
+        }
+        final IdlePolicy idle = configuration.get(Settings.GATEWAY_IDLE);
+        final Map<String, String> spinning = new LinkedHashMap<>();
+        if (idle == IdlePolicy.SPIN) {
+            if (membersHere > 1) {
+                throw new ConfigurationException("members in one process share their cores and cannot spin:"
+                        + " gateway.idle=spin; run one process for each member");
+            }
+            EnumSet.range(ClusterThread.DRIVER, ClusterThread.SERVICE)
+                    .forEach(thread -> spinning.put(thread.label(), "gateway.idle=spin"));
+        }
+        final List<String> labels =
+                Arrays.stream(ClusterThread.values()).map(ClusterThread::label).toList();
+        final PinnedThreads threads =
+                PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
+        threading = new Threading(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
+        maintenance = MaintenanceConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH));
+    }
+
+    MemberConfig apply(final MemberConfig config) {
+        return config.withNode(config.node().storage(), threading, maintenance);
+    }
+}

@@ -1,0 +1,259 @@
+package io.fencegate.journal;
+
+import io.fencegate.journal.disk.FileSpace;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.journal.recovery.RecoveryHandler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/**
+ * Internal: makes a stopped gateway's journal the first journal of a new cluster. At no moment can both serve, and
+ * after a crash the same call finishes the work.
+ *
+ * <p>The copy is recovered and verified in a staging directory, so the source's records never change. A random ID in
+ * both directories ties a retired source to the one copy that may replace it.
+ */
+public final class JournalImport {
+    private static final String ID_FILE = "import.id";
+    private static final Pattern CONTENT =
+            Pattern.compile("writer\\.origin|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log");
+
+    private final Path source;
+    private final Path target;
+    private final Path staging;
+    private final JournalConfig config;
+    private final Consumer<Step> onStep;
+
+    /** The durable steps, in order. */
+    enum Step {
+        BEGUN,
+        COPIED,
+        VERIFIED,
+        STAGED,
+        RETIRED,
+        INSTALLED
+    }
+
+    JournalImport(final Path source, final JournalConfig target, final Consumer<Step> onStep) {
+        this.source = source;
+        this.target = target.directory();
+        this.onStep = onStep;
+        staging = stagingOf(this.target);
+        config = new JournalConfig(
+                staging, target.segmentLength(), target.freeFloorBytes(), target.fenceLogReserveLength());
+    }
+
+    /**
+     * Imports a journal, or finishes an interrupted import. The caller keeps other imports away from the target.
+     *
+     * @param source the journal directory of a single gateway, or of a surviving member
+     * @param target the member's journal, which must not exist yet
+     * @param floor the token floor; required if the source is a member's journal or a copy
+     * @return the report of verifying the imported journal
+     * @throws JournalInUseException if a gateway is running on the source
+     * @throws JournalForeignException if the source is no journal or was imported elsewhere, or the target has data
+     * @throws FloorMissingException if the source may lack fences and no floor is given
+     * @throws JournalCorruptException if the source is damaged
+     * @throws UncheckedIOException if a file cannot be written, for example on a full disk
+     */
+    public static JournalReport run(final Path source, final JournalConfig target, final Floor floor) {
+        return new JournalImport(source, target, step -> {}).run(floor);
+    }
+
+    /**
+     * Looks for an import that is running or was interrupted.
+     *
+     * @param journal a member's journal directory
+     * @return true if the member must not start
+     */
+    public static boolean isUnfinished(final Path journal) {
+        return Files.exists(stagingOf(journal));
+    }
+
+    JournalReport run(final Floor floor) {
+        final JournalDirectory from = new JournalDirectory(source);
+        if (!from.holdsJournal()) {
+            throw new JournalForeignException(source.toString(), "there is no journal");
+        }
+        final WriterLock lock = WriterLock.take(from);
+        try {
+            final JournalReport report = JournalRole.of(source).equals(JournalRole.RETIRED) ? resume() : begin(floor);
+            if (Files.exists(staging)) {
+                Files.move(staging, target, StandardCopyOption.ATOMIC_MOVE);
+            }
+            JournalDirectory.sync(target.toAbsolutePath().getParent());
+            onStep.accept(Step.INSTALLED);
+            return report;
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot import the journal: source=" + source + " target=" + target, e);
+        } finally {
+            lock.close();
+        }
+    }
+
+    private JournalReport resume() throws IOException {
+        final Path copy = Files.exists(staging) ? staging : target;
+        if (!isStaged(copy) || !hasIdOfSource(copy)) {
+            throw new JournalForeignException(
+                    source.toString(), "it was already imported into a replicated gateway, which has the newer fences");
+        }
+        // The crash may have come before the role was synced.
+        JournalDirectory.sync(source);
+        return verify(copy);
+    }
+
+    private JournalReport begin(final Floor floor) throws IOException {
+        requireFloor(floor);
+        if (Files.exists(target)) {
+            throw new JournalForeignException(target.toString(), "the member already has a journal");
+        }
+        if (isStaged(staging) && !hasIdOfSource(staging)) {
+            throw new JournalForeignException(
+                    staging.toString(), "it is the unfinished import of another journal; finish that, or delete it");
+        }
+        discard();
+        final JournalReport report;
+        try {
+            report = stage(floor);
+        } catch (final IOException | RuntimeException e) {
+            discard();
+            throw e;
+        }
+        JournalRole.RETIRED.store(source);
+        onStep.accept(Step.RETIRED);
+        return report;
+    }
+
+    private void requireFloor(final Floor floor) {
+        if (floor.isTold()) {
+            return;
+        }
+        final JournalRole role = JournalRole.of(source);
+        if (!role.equals(JournalRole.SINGLE) && !role.equals(JournalRole.IMPORTED)) {
+            throw new FloorMissingException(
+                    source, "this is one member's journal, and the others may have had newer fences");
+        }
+        if (!WriterOrigin.of(new JournalDirectory(source)).isOriginal()) {
+            throw new FloorMissingException(source, "this journal is a copy, and the original may have newer fences");
+        }
+    }
+
+    private JournalReport stage(final Floor floor) throws IOException {
+        final String id = UUID.randomUUID().toString();
+        new JournalDirectory(staging).make();
+        writeId(source, id);
+        onStep.accept(Step.BEGUN);
+        copyContent();
+        onStep.accept(Step.COPIED);
+        final JournalReport report;
+        try {
+            // Removes a torn tail, and ends the journal with a whole, synced generation that members can continue.
+            Journal.open(config, floor.isTold() ? floor : Floor.NONE, new IgnoredResources())
+                    .close();
+            report = verify(staging);
+        } catch (final JournalCorruptException damaged) {
+            throw new JournalCorruptException(
+                    damaged.file().replace(staging.toString(), source.toString()),
+                    damaged.position(),
+                    damaged.reason());
+        }
+        onStep.accept(Step.VERIFIED);
+        writeId(staging, id);
+        JournalRole.IMPORTED.store(staging);
+        onStep.accept(Step.STAGED);
+        return report;
+    }
+
+    private void copyContent() throws IOException {
+        final List<Path> paths = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(source)) {
+            for (final Path entry : entries.toList()) {
+                if (CONTENT.matcher(entry.getFileName().toString()).matches()) {
+                    try (Stream<Path> tree = Files.walk(entry)) {
+                        paths.addAll(tree.toList());
+                    }
+                }
+            }
+        }
+        final long length =
+                paths.stream().mapToLong(path -> path.toFile().length()).sum();
+        FileSpace.check(staging, length + config.segmentLength(), config.freeFloorBytes());
+        for (final Path path : paths) {
+            Files.copy(path, staging.resolve(source.relativize(path)));
+        }
+        for (final Path path : paths) {
+            force(staging.resolve(source.relativize(path)));
+        }
+        force(staging);
+    }
+
+    /** The role goes first, so that a half-deleted copy is never taken for a whole one. */
+    private void discard() {
+        if (isStaged(staging)) {
+            JournalRole.SINGLE.store(staging);
+        }
+        IoUtil.delete(staging.toFile(), false);
+    }
+
+    private boolean hasIdOfSource(final Path copy) throws IOException {
+        final Path ours = source.resolve(ID_FILE);
+        final Path theirs = copy.resolve(ID_FILE);
+        return Files.exists(ours) && Files.exists(theirs) && Files.mismatch(ours, theirs) < 0;
+    }
+
+    private static boolean isStaged(final Path copy) {
+        return JournalRole.of(copy).equals(JournalRole.IMPORTED);
+    }
+
+    private static JournalReport verify(final Path copy) {
+        final JournalReport report = JournalVerifier.verify(copy);
+        if (!report.isIntact()) {
+            throw report.violation();
+        }
+        return report;
+    }
+
+    private static void writeId(final Path directory, final String id) throws IOException {
+        force(Files.writeString(directory.resolve(ID_FILE), id + '\n', StandardCharsets.US_ASCII));
+        force(directory);
+    }
+
+    private static void force(final Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    private static Path stagingOf(final Path journal) {
+        return journal.resolveSibling(journal.getFileName() + ".import");
+    }
+
+    /** An import builds no fence table. */
+    private static final class IgnoredResources implements RecoveryHandler {
+        @Override
+        public void onRecovering() {
+            // No clients are waiting.
+        }
+
+        @Override
+        public void onResource(final FenceState resource) {
+            // The members read the resources when they start.
+        }
+    }
+}
