@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.Configuration;
@@ -50,6 +51,7 @@ public final class ClusterNode implements AutoCloseable {
     private static final long FAREWELL_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
     private static final long PORT_RELEASE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int MAINTENANCE_IDLE_MS = 20;
+    private static final String LOG_GAP = "Cluster log must be contiguous";
 
     private final NodeConfig config;
     private final NodeDirectories directories;
@@ -79,7 +81,7 @@ public final class ClusterNode implements AutoCloseable {
         this.hosted = hosted;
         this.progress = hosted.progress();
         this.listener = listener;
-        this.errors = new NodeErrors(this::onError);
+        this.errors = new NodeErrors(listener::describe, this::onError);
     }
 
     /**
@@ -280,6 +282,7 @@ public final class ClusterNode implements AutoCloseable {
         container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
                 new FailStopService(
                         hosted.service(), config.role().name(), config.memberId(), this::onStopped, progress),
+                this::onServiceError,
                 () -> onLost("service container"))));
         outlastPauses(container.context().aeron().context());
         return consensusModule.context();
@@ -312,6 +315,24 @@ public final class ClusterNode implements AutoCloseable {
                 new CorruptFileException(
                         directories.archive().toPath(),
                         "checksum mismatch in a segment (restart the node to identify the file)"));
+    }
+
+    /**
+     * A service that lags when the log closes can miss its last entries. Aeron then refuses to join it to the next log and
+     * carries on, while the consensus module waits for it for ever. A restart replays the entries.
+     */
+    private void onServiceError(final Throwable error) {
+        if (error instanceof ClusterException
+                && String.valueOf(error.getMessage()).contains(LOG_GAP)) {
+            onStopped(
+                    config.memberId(),
+                    Reason.COMPONENT_LOST,
+                    "the " + config.role().name()
+                            + " node missed the end of a closed log and must be restarted: member=" + config.memberId()
+                            + " cause=" + error.getMessage(),
+                    error);
+        }
+        errors.onError(error);
     }
 
     private void onLost(final String part) {

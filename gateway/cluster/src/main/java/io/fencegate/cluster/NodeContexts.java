@@ -9,6 +9,7 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.security.AuthenticatorSupplier;
@@ -26,6 +27,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.SemanticVersion;
+import org.agrona.SystemUtil;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -44,6 +46,9 @@ final class NodeContexts {
 
     /** So much of a snapshot is written, and synced, at once: commands wait until all of it is. */
     private static final int TERM_LENGTH_SNAPSHOT = 1024 * 1024;
+
+    /** An election waits several intervals for the driver to release the old log. Aeron's default is one second. */
+    private static final long DRIVER_TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long COPY_COOL_DOWN_MS = 200;
     private static final long COPY_RESPONSE_TIMEOUT_MS = 1000;
@@ -84,6 +89,8 @@ final class NodeContexts {
                         config.members().stream().map(MemberAddress::host).toList()))
                 .asyncExecutorThreadFactory(named(ClusterThread.LOOKUP))
                 .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
+                .timerIntervalNs(
+                        SystemUtil.getDurationInNanos(Configuration.TIMER_INTERVAL_PROP_NAME, DRIVER_TIMER_INTERVAL_NS))
                 .termBufferSparseFile(true)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
@@ -142,7 +149,8 @@ final class NodeContexts {
                 .terminationHook(terminationHook);
     }
 
-    ClusteredServiceContainer.Context container(final ClusteredService service, final Runnable terminationHook) {
+    ClusteredServiceContainer.Context container(
+            final ClusteredService service, final ErrorHandler serviceErrors, final Runnable terminationHook) {
         return new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(aeronDirectory)
                 .clusterDir(directories.cluster())
@@ -153,7 +161,7 @@ final class NodeContexts {
                 .appVersion(APP_VERSION)
                 .epochClock(clock)
                 .threadFactory(named(ClusterThread.SERVICE))
-                .errorHandler(errorHandler)
+                .errorHandler(serviceErrors)
                 .terminationHook(terminationHook);
     }
 

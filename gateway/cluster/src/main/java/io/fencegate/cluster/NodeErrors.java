@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
@@ -23,10 +24,12 @@ final class NodeErrors implements ErrorHandler {
 
     private final Set<String> told = ConcurrentHashMap.newKeySet();
     private final AtomicLong count = new AtomicLong();
+    private final Function<Throwable, String> describer;
     private final Consumer<String> listener;
 
     /** Tells the listener one line for people, on the thread that met the error. */
-    NodeErrors(final Consumer<String> listener) {
+    NodeErrors(final Function<Throwable, String> describer, final Consumer<String> listener) {
+        this.describer = describer;
         this.listener = listener;
     }
 
@@ -38,7 +41,7 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         count.incrementAndGet();
-        final String fact = error.toString();
+        final String fact = describer.apply(error);
         if (told.size() < KINDS_MAX && told.add(NUMBER.matcher(fact).replaceAll("#"))) {
             listener.accept("continues after an error: " + fact);
         }

@@ -13,7 +13,7 @@ public interface NodeListener {
         FILE_DAMAGED,
         /** A callback of the service threw. The cause is what it threw. */
         SERVICE_FAILED,
-        /** A component, such as the media driver or consensus module, terminated or failed to start. */
+        /** A component, such as the media driver or consensus module, terminated or failed. Launching again may suffice. */
         COMPONENT_LOST
     }
 
@@ -30,5 +30,10 @@ public interface NodeListener {
     /** Reports start-up progress or a non-fatal error in one line. */
     default void onProgress(final int memberId, final String message) {
         // Progress is optional.
+    }
+
+    /** {@return the text by which {@link #onProgress} reports a non-fatal error} */
+    default String describe(final Throwable error) {
+        return error.toString();
     }
 }

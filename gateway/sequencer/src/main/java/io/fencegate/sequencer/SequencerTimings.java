@@ -53,7 +53,7 @@ public record SequencerTimings(
                 tickMs >= TICK_MIN_MS && tickMs <= TICK_MAX_MS, "tickMs", tickMs, TICK_MIN_MS + " to " + TICK_MAX_MS);
     }
 
-    /** {@return the defaults for nodes on separate hosts, with a 5 s heartbeat timeout} */
+    /** {@return the defaults for nodes on separate hosts, with a 1 s heartbeat timeout} */
     public static SequencerTimings deployed() {
         return of(ClusterTimings.deployed());
     }

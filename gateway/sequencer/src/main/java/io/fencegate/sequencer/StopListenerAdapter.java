@@ -23,6 +23,11 @@ record StopListenerAdapter(StopListener listener) implements NodeListener {
         listener.onProgress(memberId, message);
     }
 
+    @Override
+    public String describe(final Throwable error) {
+        return translate(error).toString();
+    }
+
     static DamagedFileException damaged(final CorruptFileException corrupt) {
         final DamagedFileException damaged = new DamagedFileException(corrupt.file(), corrupt.reason());
         damaged.setStackTrace(corrupt.getStackTrace());

@@ -39,9 +39,9 @@ public record ClusterTimings(
         Ranges.check(sessionTimeoutMs >= 1000, "sessionTimeoutMs", sessionTimeoutMs, "at least 1000");
     }
 
-    /** {@return the defaults for nodes on separate hosts, with a 5 s heartbeat timeout} */
+    /** {@return the defaults for nodes on separate hosts, with a 1 s heartbeat timeout and a 250 ms election timeout} */
     public static ClusterTimings deployed() {
-        return new ClusterTimings(200, 5000, 1000, 10_000, 10_000);
+        return new ClusterTimings(100, 1000, 250, 10_000, 10_000);
     }
 
     /** {@return the defaults for nodes in one process, with a 2 s heartbeat timeout} */

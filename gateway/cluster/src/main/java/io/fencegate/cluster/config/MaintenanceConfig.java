@@ -1,7 +1,7 @@
 package io.fencegate.cluster.config;
 
 /**
- * The snapshot interval and readiness thresholds of a cluster node.
+ * The snapshot interval, log budget and readiness thresholds of a cluster node.
  *
  * <p>Immutable.
  *
@@ -12,8 +12,14 @@ package io.fencegate.cluster.config;
  *     at least 100
  * @param silenceMs the milliseconds without a status message after which a member counts as silent, at least 500;
  *     members send five messages per period
+ * @param logBudget the bytes of log that a node keeps for a silent or lagging member, or {@link #NO_LOG_BUDGET}; the log
+ *     since the second-newest snapshot is kept in any case
  */
-public record MaintenanceConfig(long snapshotLength, long lagLengthMax, long lagMs, long stuckMs, long silenceMs) {
+public record MaintenanceConfig(
+        long snapshotLength, long lagLengthMax, long lagMs, long stuckMs, long silenceMs, long logBudget) {
+    /** The log budget of a node that keeps the log for as long as any member may need it. */
+    public static final long NO_LOG_BUDGET = 0;
+
     /** The default snapshot interval: 64 MiB of log, which takes a few seconds to replay. */
     public static final long SNAPSHOT_LENGTH_DEFAULT = 64L << 20;
 
@@ -29,7 +35,7 @@ public record MaintenanceConfig(long snapshotLength, long lagLengthMax, long lag
 
     /** The defaults: a snapshot every 64 MiB, lagging after 1 s above 1 MiB, stuck after 3 s and silent after 5 s. */
     public static final MaintenanceConfig DEFAULT =
-            new MaintenanceConfig(SNAPSHOT_LENGTH_DEFAULT, 1L << 20, 1000, 3000, 5000);
+            new MaintenanceConfig(SNAPSHOT_LENGTH_DEFAULT, 1L << 20, 1000, 3000, 5000, NO_LOG_BUDGET);
 
     /**
      * Validates the values.
@@ -46,6 +52,17 @@ public record MaintenanceConfig(long snapshotLength, long lagLengthMax, long lag
         Ranges.check(lagMs >= 1, "lagMs", lagMs, "at least 1");
         Ranges.check(stuckMs >= STUCK_MIN_MS, "stuckMs", stuckMs, "at least " + STUCK_MIN_MS);
         Ranges.check(silenceMs >= SILENCE_MIN_MS, "silenceMs", silenceMs, "at least " + SILENCE_MIN_MS);
+        Ranges.check(logBudget >= 0, "logBudget", logBudget, "at least 0");
+    }
+
+    /** Creates settings without a log budget. */
+    public MaintenanceConfig(
+            final long snapshotLength,
+            final long lagLengthMax,
+            final long lagMs,
+            final long stuckMs,
+            final long silenceMs) {
+        this(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs, NO_LOG_BUDGET);
     }
 
     /** Between two messages to the other members, and two looks at log and snapshots. @return in milliseconds */
@@ -61,6 +78,11 @@ public record MaintenanceConfig(long snapshotLength, long lagLengthMax, long lag
      * @throws IllegalArgumentException if a value is out of range
      */
     public MaintenanceConfig withSnapshotLength(final long other) {
-        return new MaintenanceConfig(other, lagLengthMax, lagMs, stuckMs, silenceMs);
+        return new MaintenanceConfig(other, lagLengthMax, lagMs, stuckMs, silenceMs, logBudget);
+    }
+
+    /** {@return a copy with a different log budget, in bytes} */
+    public MaintenanceConfig withLogBudget(final long other) {
+        return new MaintenanceConfig(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs, other);
     }
 }

@@ -85,7 +85,8 @@ public final class MaintenanceAgent implements Agent {
                 node.role(),
                 node.memberId(),
                 node.endpoints().size(),
-                node.config().silenceMs());
+                node.config().silenceMs(),
+                node.config().logBudget());
         exchange = new StatusExchange(
                 aeron, node.memberId(), service.featureLevel(), node.endpoints(), this::onStatus, errorHandler);
         localLog = new LocalLog(node.cluster().toFile(), archive);
@@ -184,6 +185,12 @@ public final class MaintenanceAgent implements Agent {
         service.onFeatureLevelOfAll(areAllHeard ? exchange.featureLevelOfAll() : StatusExchange.FEATURE_LEVEL_INITIAL);
         if (areAllHeard) {
             nextTickMs = nowMs + node.config().tickMs();
+        }
+        // A service that is still starting may be restoring its own state, which a restart of the node would abort.
+        final String outdated = parts.progress().dutyCycles() > 0 ? members.outdated(nowMs, own) : "";
+        if (!outdated.isEmpty()) {
+            parts.onOutdated(outdated);
+            return 0;
         }
         tell(members.laxity(nowMs, own));
         return keepSnapshots(nowMs, isSnapshotUnderWay) + purge(nowMs, own);

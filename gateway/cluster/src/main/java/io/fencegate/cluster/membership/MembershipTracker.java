@@ -59,10 +59,13 @@ public final class MembershipTracker {
      */
     public record SeedGoal(long logEnd, long candidateTermId) {}
 
+    private static final int NO_MEMBER = -1;
+
     private final String role;
     private final int memberId;
     private final int members;
     private final long silenceMs;
+    private final long logBudget;
     private final MemberStatus[] statuses;
     private final long[] heardMs;
 
@@ -73,8 +76,11 @@ public final class MembershipTracker {
      * @param memberId of this member
      * @param members of the cluster
      * @param silenceMs after which a member counts as silent
+     * @param logBudget the bytes of log kept for a silent or lagging member; 0 for no limit
      */
-    public MembershipTracker(final String role, final int memberId, final int members, final long silenceMs) {
+    public MembershipTracker(
+            final String role, final int memberId, final int members, final long silenceMs, final long logBudget) {
+        this.logBudget = logBudget;
         this.role = role;
         this.memberId = memberId;
         this.members = members;
@@ -139,19 +145,33 @@ public final class MembershipTracker {
     }
 
     /**
-     * Below which nobody needs the log any more.
+     * Returns the position below which this member may purge its log. That is the lowest second-newest snapshot of all
+     * members. A log that exceeds its budget is purged down to the budget, but not past this member's second-newest
+     * snapshot or that of a majority.
      *
-     * @param nowMs now
-     * @param own what this member tells the others
-     * @return the lowest position of a second-newest snapshot, or {@link LogPositions#NONE} as long as a member is silent or
-     *     has no two snapshots
+     * @param nowMs the current time
+     * @param own this member's status
+     * @return the position, or {@link LogPositions#NONE} if nothing may be purged
      */
     public long purgeLimit(final long nowMs, final MemberStatus own) {
-        if (!isComplete(nowMs, own.founders())) {
-            return LogPositions.NONE;
+        final long ofAll = snapshotSecondOf(members, nowMs, own);
+        if (logBudget == 0 || own.log().end() - own.log().start() <= logBudget) {
+            return ofAll;
         }
-        return others().mapToLong(i -> statuses[i].log().snapshotSecond())
-                .reduce(own.log().snapshotSecond(), Math::min);
+        return Math.max(ofAll, Math.min(own.log().end() - logBudget, snapshotSecondOf(majority(), nowMs, own)));
+    }
+
+    /**
+     * Checks whether a running member has to replace its log with a copy.
+     *
+     * @param nowMs the current time
+     * @param own this member's status
+     * @return a one-line message if another member has purged log that this one lacks, and the others that are up and
+     *     current form a majority of the cluster; otherwise an empty string
+     */
+    public String outdated(final long nowMs, final MemberStatus own) {
+        final int purger = purgedPast(nowMs, own);
+        return purger != NO_MEMBER && canCopy(nowMs, own, purger) ? outdatedMessage(own, purger) : "";
     }
 
     /**
@@ -162,7 +182,7 @@ public final class MembershipTracker {
      * @return highest position that a member told, or {@link LogPositions#NONE}
      */
     public long committed(final long nowMs, final List<Long> founders) {
-        return others().filter(i -> isFresh(i, nowMs) && isOf(i, founders))
+        return peers(nowMs, founders)
                 .mapToLong(i -> statuses[i].log().committed())
                 .reduce(LogPositions.NONE, Math::max);
     }
@@ -244,22 +264,17 @@ public final class MembershipTracker {
         if (!laxity.isEmpty()) {
             return decision(Step.REFUSE, founders, laxity);
         }
-        int agreeing = 1;
-        for (int i = 0; i < members; i++) {
-            if (i != memberId && isFresh(i, nowMs) && isOf(i, founders)) {
-                agreeing++;
-                final long start = statuses[i].log().start();
-                if (start > Math.max(0, own.log().end())) {
-                    return decision(
-                            Step.OUTDATED,
+        final int purger = purgedPast(nowMs, own);
+        if (purger != NO_MEMBER) {
+            // Without a budget only a restored directory can be outdated, and the operator has to know at once.
+            return logBudget == 0 || canCopy(nowMs, own, purger)
+                    ? decision(Step.OUTDATED, founders, outdatedMessage(own, purger))
+                    : decision(
+                            Step.WAIT,
                             founders,
-                            "has an outdated directory that lacks log entries it acknowledged: logEnd="
-                                    + own.log().end() + " logStartOfMember" + i + "=" + start
-                                    + "; move the directory away so that the node copies the log from the other members");
-                }
-            }
+                            "has an outdated log and is waiting for a majority to copy from: " + census(nowMs));
         }
-        if (agreeing >= majority()) {
+        if (1 + countOf(nowMs, founders) >= majority()) {
             return decision(Step.START, founders, "");
         }
         final List<Long> others = foundersOfMost(nowMs, founders);
@@ -271,6 +286,51 @@ public final class MembershipTracker {
                             + hex(others) + "; check " + role + ".members and --dir");
         }
         return decision(Step.WAIT, founders, "is waiting for a majority of its cluster: " + census(nowMs));
+    }
+
+    /** Returns the highest second-newest snapshot that this many members, including this one, have reached. */
+    private long snapshotSecondOf(final int count, final long nowMs, final MemberStatus own) {
+        final long[] ascending = peers(nowMs, own.founders())
+                .mapToLong(i -> statuses[i].log().snapshotSecond())
+                .sorted()
+                .toArray();
+        final int needed = count - 1;
+        if (needed > ascending.length) {
+            return LogPositions.NONE;
+        }
+        final long ownSecond = own.log().snapshotSecond();
+        return needed == 0 ? ownSecond : Math.min(ownSecond, ascending[ascending.length - needed]);
+    }
+
+    /** Returns a member whose log starts after the end of this one's, or {@link #NO_MEMBER}. */
+    private int purgedPast(final long nowMs, final MemberStatus own) {
+        return peers(nowMs, own.founders())
+                .filter(i -> statuses[i].log().start() > Math.max(0, own.log().end()))
+                .findFirst()
+                .orElse(NO_MEMBER);
+    }
+
+    /** Other outdated members do not count: they cannot follow a leader either. */
+    private boolean canCopy(final long nowMs, final MemberStatus own, final int purger) {
+        final long start = statuses[purger].log().start();
+        return peers(nowMs, own.founders())
+                        .filter(i -> statuses[i].log().end() >= start)
+                        .count()
+                >= majority();
+    }
+
+    private String outdatedMessage(final MemberStatus own, final int purger) {
+        final String positions = "logEnd=" + own.log().end() + " logStartOfMember" + purger + "="
+                + statuses[purger].log().start();
+        return logBudget == 0
+                ? "has an outdated directory that lacks log entries it acknowledged: " + positions
+                        + "; move the directory away so that the node copies the log from the other members"
+                : "has an outdated directory that lacks log entries the other members have purged: " + positions;
+    }
+
+    /** The other members of this cluster that are not silent. */
+    private IntStream peers(final long nowMs, final List<Long> founders) {
+        return others().filter(i -> isFresh(i, nowMs) && isOf(i, founders));
     }
 
     private Decision decideEmpty(final long nowMs, final MemberStatus own) {
@@ -322,7 +382,7 @@ public final class MembershipTracker {
     }
 
     private long countOf(final long nowMs, final List<Long> founders) {
-        return others().filter(i -> isFresh(i, nowMs) && isOf(i, founders)).count();
+        return peers(nowMs, founders).count();
     }
 
     private boolean isOf(final int member, final List<Long> founders) {

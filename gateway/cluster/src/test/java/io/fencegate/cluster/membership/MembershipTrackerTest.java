@@ -18,7 +18,7 @@ class MembershipTrackerTest {
     private static final List<Long> ALL = List.of(10L, 11L, 12L);
     private static final List<Long> OTHERS = List.of(20L, 21L, 22L);
 
-    private final MembershipTracker tracker = new MembershipTracker("sequencer", 0, 3, SILENCE_MS);
+    private final MembershipTracker tracker = new MembershipTracker("sequencer", 0, 3, SILENCE_MS, 0);
     private long nowMs = 1_000;
 
     @Test
@@ -199,7 +199,7 @@ class MembershipTrackerTest {
 
     @Test
     void whoIsAloneIsComplete() {
-        final MembershipTracker alone = new MembershipTracker("sequencer", 0, 1, SILENCE_MS);
+        final MembershipTracker alone = new MembershipTracker("sequencer", 0, 1, SILENCE_MS, 0);
         final MemberStatus own = new MemberStatus(
                 0, DirectoryState.EMPTY, 10, List.of(10L), List.of(0L), -1, LogPositions.NOTHING, false);
 

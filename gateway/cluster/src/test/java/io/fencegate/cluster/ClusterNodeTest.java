@@ -1,0 +1,217 @@
+package io.fencegate.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.Image;
+import io.aeron.cluster.client.AeronCluster;
+import io.fencegate.cluster.NodeListener.Reason;
+import io.fencegate.cluster.config.ClusterRole;
+import io.fencegate.cluster.config.ClusterTimings;
+import io.fencegate.cluster.config.IdlePolicy;
+import io.fencegate.cluster.config.MaintenanceConfig;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.cluster.config.Threading;
+import io.fencegate.cluster.integrity.DamagedDirectoryException;
+import io.fencegate.cluster.maintenance.NodeState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes in one process, each launched by itself, with a log budget of one segment. */
+class ClusterNodeTest {
+    private static final int MEMBERS = 3;
+    private static final int SEGMENT = StorageConfig.SEGMENT_LENGTH_MIN;
+    private static final int MESSAGE_LENGTH = 1024;
+
+    private final List<MemberAddress> members = IntStream.range(0, MEMBERS)
+            .map(i -> PortFinder.inARow("localhost", 5))
+            .mapToObj(port -> new MemberAddress("localhost", port, port + 1, port + 2, port + 3, port + 4))
+            .toList();
+    private final ClusterNode[] nodes = new ClusterNode[MEMBERS];
+    private final CountingService[] services = new CountingService[MEMBERS];
+    private final Queue<Stop> stops = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> mayStart = new CompletableFuture<>();
+    private long sent;
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void closeNodes() {
+        mayStart.complete(null);
+        CloseHelper.closeAll(nodes);
+    }
+
+    @Test
+    void aDeadMemberIsPurgedPastAndReseedsAfterItsDirectoryIsSetAside() throws IOException {
+        final int leader = launchAll();
+        final int dead = (leader + 1) % MEMBERS;
+        final long clusterId = nodes[leader].clusterId();
+        assertNotEquals(0, clusterId);
+        nodes[dead].close();
+        final Path journal = Files.writeString(home(dead).resolve("journal"), "kept");
+
+        sendUntilPurged(leader, 2L * SEGMENT);
+        launch(dead, new CountingService());
+        assertEquals(Reason.DIRECTORY_OUTDATED, awaitStop(dead).reason());
+        assertThrows(DirectoryInUseException.class, () -> ClusterNode.setAside(home(dead)));
+        reseed(dead);
+
+        assertEquals("kept", Files.readString(journal));
+        for (final CountingService service : services) {
+            assertEquals(clusterId, service.clusterIdAtStart);
+        }
+    }
+
+    @Test
+    void aRunningMemberReportsThatItIsOutdatedOnceItsServiceHasStarted() {
+        final int leader = launchAll();
+        final int slow = (leader + 1) % MEMBERS;
+        nodes[slow].close();
+        final CountingService blocked = new CountingService();
+        blocked.onStart = mayStart::join;
+        launch(slow, blocked);
+        Await.until(() -> blocked.clusterIdAtStart != 0);
+
+        sendUntilPurged(leader, 2L * SEGMENT);
+        assertEquals(List.of(), List.copyOf(stops));
+        mayStart.complete(null);
+
+        assertEquals(Reason.DIRECTORY_OUTDATED, awaitStop(slow).reason());
+        reseed(slow);
+    }
+
+    @Test
+    void aServiceThatMissedTheEndOfTheLogIsReportedAndRecoversByARestart() {
+        final int leader = launchAll();
+        final int lagging = (leader + 1) % MEMBERS;
+        services[lagging].onMessage =
+                header -> ((Image) header.context()).subscription().close();
+        send(leader, 1);
+        Await.until(() -> services[lagging].count == 1);
+        send(leader, 10);
+        Await.until(() -> nodes[lagging].log().committed() >= 11 * MESSAGE_LENGTH);
+
+        nodes[leader].close();
+
+        final Stop stop = awaitStop(lagging);
+        assertEquals(Reason.COMPONENT_LOST, stop.reason());
+        assertTrue(stop.message().startsWith("the gateway node missed the end of a closed log"), stop.message());
+        nodes[lagging].close();
+        launch(lagging, new CountingService());
+        Await.until(() -> services[lagging].count == 11);
+    }
+
+    @Test
+    void theListenerGetsWhatTheServiceThrewAndADamagedDirectoryIsSetAside() throws IOException {
+        final int leader = launchAll();
+        final int failing = (leader + 1) % MEMBERS;
+        final IllegalStateException thrown = new IllegalStateException("broken");
+        services[failing].onMessage = header -> {
+            throw thrown;
+        };
+        send(leader, 1);
+
+        final Stop stop = awaitStop(failing);
+        assertEquals(Reason.SERVICE_FAILED, stop.reason());
+        assertSame(thrown, stop.cause());
+
+        nodes[failing].close();
+        Files.writeString(home(failing).resolve("cluster/membership"), "garbage");
+        final Path earlier = Files.createDirectories(home(failing).resolve("raft-aside/earlier"));
+        assertThrows(DamagedDirectoryException.class, () -> launch(failing, new CountingService()));
+        reseed(failing);
+        assertEquals("garbage", Files.readString(home(failing).resolve("raft-aside/cluster/membership")));
+        assertFalse(Files.exists(earlier));
+    }
+
+    /** Returns the leader. */
+    private int launchAll() {
+        IntStream.range(0, MEMBERS).forEach(i -> launch(i, new CountingService()));
+        Await.until(() -> IntStream.range(0, MEMBERS).allMatch(i -> nodes[i].state() == NodeState.READY));
+        return IntStream.range(0, MEMBERS)
+                .filter(i -> nodes[i].isLeader())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void launch(final int id, final CountingService service) {
+        final NodeConfig config = new NodeConfig(
+                new ClusterRole("gateway", "gw"),
+                id,
+                members,
+                new StorageConfig(home(id), aeronDirectory(id), 0, SEGMENT),
+                ClusterTimings.embedded(),
+                Threading.of(IdlePolicy.WAKE),
+                new MaintenanceConfig(SEGMENT / 4, SEGMENT, 1000, 3000, 1000, SEGMENT));
+        services[id] = service;
+        nodes[id] = ClusterNode.launch(
+                config,
+                service,
+                (member, reason, message, cause) -> stops.add(new Stop(member, reason, message, cause)));
+    }
+
+    private void reseed(final int id) {
+        nodes[id].close();
+        ClusterNode.setAside(home(id));
+        launch(id, new CountingService());
+        Await.until(() -> nodes[id].state() == NodeState.READY && services[id].count == sent);
+        assertEquals(List.of(), List.copyOf(stops));
+    }
+
+    private void sendUntilPurged(final int leader, final long position) {
+        Await.until(() -> {
+            send(leader, SEGMENT / 4 / MESSAGE_LENGTH);
+            return nodes[leader].log().start() >= position;
+        });
+    }
+
+    private void send(final int leader, final int messages) {
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
+        try (AeronCluster client = AeronCluster.connect(new AeronCluster.Context()
+                .aeronDirectoryName(aeronDirectory(leader).toString())
+                .ingressChannel("aeron:ipc")
+                .egressChannel("aeron:ipc"))) {
+            for (int i = 0; i < messages; i++) {
+                Await.until(() -> client.offer(message, 0, MESSAGE_LENGTH) > 0);
+                nodes[leader].wakeConsensus();
+            }
+            sent += messages;
+            Await.until(() -> services[leader].count == sent);
+        }
+    }
+
+    private Stop awaitStop(final int id) {
+        final Stop stop = Await.given(stops::poll, () -> "state=" + nodes[id].state() + " log=" + nodes[id].log());
+        assertEquals(id, stop.memberId(), stop::toString);
+        return stop;
+    }
+
+    private Path home(final int id) {
+        return directory.resolve("node" + id);
+    }
+
+    private Path aeronDirectory(final int id) {
+        return directory.resolve("aeron" + id);
+    }
+
+    private record Stop(int memberId, Reason reason, String message, Throwable cause) {}
+}
