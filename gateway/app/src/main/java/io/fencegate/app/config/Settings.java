@@ -168,6 +168,14 @@ public final class Settings {
             "Growth of a replicated gateway's Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A member keeps about three times this much log.");
 
+    /** How much log a member keeps for another. */
+    public static final Setting<Long> GATEWAY_LOG_BUDGET = new Setting<>(
+            "gateway.log.budget",
+            "1g",
+            Readers.size(MIB, 1L << 50),
+            "Raft log that a gateway member keeps for one that is down or lagging; at least 1m. A member that falls"
+                    + " further behind copies the journal instead. The log since the second-newest snapshot is always kept.");
+
     /** Cores of a member. */
     public static final Setting<List<Integer>> GATEWAY_CORES = new Setting<>(
             "gateway.cores",
@@ -455,6 +463,7 @@ public final class Settings {
                 GATEWAY_NODES,
                 GATEWAY_MEMBERS,
                 GATEWAY_SNAPSHOT_LENGTH,
+                GATEWAY_LOG_BUDGET,
                 GATEWAY_CORES,
                 GATEWAY_IDLE,
                 GATEWAY_CREDENTIALS_FILE,

@@ -19,6 +19,7 @@ import io.fencegate.replica.GatewayMember;
 import io.fencegate.replica.MemberConfig;
 import io.fencegate.storage.GatewayConfig;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,11 @@ public final class GatewayMembers {
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new ToldKeys(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
         source.read();
+        final Path firstJournal = MemberConfig.journalOf(GatewayDirectory.member(directory, 0));
+        if (floor.token() > 0 && (!ids.contains(0) || Files.exists(firstJournal))) {
+            terminal.say("--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
+                    + " to raise the floor of an existing journal, see: fencegate journal import --help");
+        }
         final SharedMemory memory = SharedMemory.of(configuration);
         SharedMemory.require(
                 ids.stream().map(id -> memory.gatewayMember(directory, id)).toList());

@@ -43,7 +43,9 @@ final class MemberSettings {
         final PinnedThreads threads =
                 PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
         threading = new Threading(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
-        maintenance = MaintenanceConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH));
+        maintenance = MaintenanceConfig.DEFAULT
+                .withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH))
+                .withLogBudget(configuration.get(Settings.GATEWAY_LOG_BUDGET));
     }
 
     MemberConfig apply(final MemberConfig config) {

@@ -1,0 +1,132 @@
+package io.fencegate.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.journal.JournalImport.Step;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.queue.SegmentLocator;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An import never leaves two journals that can serve, and never loses the one. */
+class JournalImportTest {
+    private final JournalRig rig = new JournalRig();
+
+    @TempDir
+    private Path root;
+
+    private Path source;
+    private Path target;
+    private long firstWrite;
+
+    @BeforeEach
+    void createSource() {
+        source = root.resolve("source");
+        target = root.resolve("node0/journal");
+        try (Journal journal = JournalRig.open(source)) {
+            rig.raise(journal, 0, "orders", 7);
+            rig.write(journal, 0, 7, 1, "first");
+            firstWrite = journal.appender().lastLocator();
+            rig.write(journal, 0, 7, 2, "second");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Step.class)
+    void theSameCallFinishesAfterACrash(final Step step) {
+        crashAt(step);
+        assertTrue(Files.notExists(target) || JournalRole.of(source).equals(JournalRole.RETIRED));
+
+        final JournalReport report = importInto(target, Floor.UNTOLD);
+        assertEquals(5, report.positionLast());
+        assertFalse(JournalImport.isUnfinished(target));
+        assertEquals(JournalRole.IMPORTED, JournalRole.of(target));
+        assertEquals(LogicalHash.of(source, 1, 4), LogicalHash.of(target, 1, 4));
+        assertThrows(JournalForeignException.class, () -> JournalRig.open(source));
+        try (Journal journal = Journal.resume(JournalRig.config(target), rig)) {
+            assertEquals(List.of("orders token=7 last=7/2 at 1/4"), rig.told);
+            assertEquals(report.journalId(), journal.identity());
+        }
+    }
+
+    @Test
+    void aStagedCopyIsVoidOnceTheSourceWasImportedElsewhere() {
+        crashAt(Step.STAGED);
+        try (Journal journal = JournalRig.open(source)) {
+            rig.write(journal, 0, 7, 3, "later");
+        }
+        assertEquals(3, importInto(root.resolve("other/journal"), Floor.UNTOLD).writesAccepted());
+        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
+        assertTrue(Files.notExists(target));
+    }
+
+    @Test
+    void refusalsLeaveTheSourceInService() throws IOException {
+        try (Journal running = JournalRig.open(source)) {
+            assertThrows(JournalInUseException.class, () -> importInto(target, Floor.UNTOLD));
+            rig.write(running, 0, 7, 3, "still running");
+        }
+        final JournalConfig full = new JournalConfig(target, 1 << 20, 1L << 60, 64 << 10);
+        assertThrows(UncheckedIOException.class, () -> JournalImport.run(source, full, Floor.UNTOLD));
+        assertFalse(JournalImport.isUnfinished(target));
+        Files.createDirectories(target);
+        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
+
+        rig.openTold(source).close();
+        assertEquals(List.of("orders token=7 last=7/3 at 2/6"), rig.told);
+    }
+
+    @Test
+    void aDamagedSourceIsNotRetired() throws IOException {
+        final Path segment = new JournalDirectory(source).segmentFile(1, SegmentLocator.segment(firstWrite));
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(SegmentLocator.offset(firstWrite) + 60);
+            file.write(0xFF);
+        }
+        final JournalCorruptException damage =
+                assertThrows(JournalCorruptException.class, () -> importInto(target, Floor.UNTOLD));
+        assertEquals(segment.toString(), damage.file());
+        assertEquals(JournalRole.SINGLE, JournalRole.of(source));
+        assertFalse(JournalImport.isUnfinished(target));
+    }
+
+    @Test
+    void aSurvivorNeedsAFloorAndGetsANewIdentity() {
+        JournalRole.memberOf(1).store(source);
+        assertThrows(FloorMissingException.class, () -> importInto(target, Floor.UNTOLD));
+        importInto(target, new Floor(99));
+        try (Journal journal = Journal.resume(JournalRig.config(target), rig)) {
+            assertEquals(99, journal.recovered().floor());
+            assertNotEquals(journal.journalId(), journal.identity());
+        }
+    }
+
+    private JournalReport importInto(final Path journal, final Floor floor) {
+        return JournalImport.run(source, JournalRig.config(journal), floor);
+    }
+
+    /** An Error skips the clean-up, as a crash does. */
+    private void crashAt(final Step last) {
+        final JournalImport crashing = new JournalImport(source, JournalRig.config(target), step -> {
+            if (step == last) {
+                throw new InternalError("crash");
+            }
+        });
+        assertThrows(InternalError.class, () -> crashing.run(Floor.UNTOLD));
+    }
+}
