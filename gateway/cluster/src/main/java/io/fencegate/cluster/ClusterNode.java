@@ -232,7 +232,7 @@ public final class ClusterNode implements AutoCloseable {
         driver = MediaDriver.launch(idleStrategies.driver(contexts.driver(() -> onLost("media driver"))));
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
         hosted.onDriverLaunched(this);
-        idleStrategies.useSignalOf(hosted);
+        idleStrategies.adaptTo(hosted);
         maintenance = newMaintenanceAgent();
         maintenanceRunner =
                 new AgentRunner(new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS), errors, null, maintenance);
@@ -277,6 +277,10 @@ public final class ClusterNode implements AutoCloseable {
         clusterId = Membership.read(directories.cluster().toPath()).clusterId();
         final ConsensusModule.Context context =
                 idleStrategies.consensus(contexts.consensusModule(() -> onLost("consensus module")));
+        context.errorHandler(new TruncationWatch(
+                context,
+                (reason, message) ->
+                        onStopped(config.memberId(), reason, "member " + config.memberId() + " " + message, null)));
         hosted.configure(context);
         consensusModule = ConsensusModule.launch(context);
         container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
@@ -326,7 +330,7 @@ public final class ClusterNode implements AutoCloseable {
                 && String.valueOf(error.getMessage()).contains(LOG_GAP)) {
             onStopped(
                     config.memberId(),
-                    Reason.COMPONENT_LOST,
+                    Reason.RESTART_REQUIRED,
                     "the " + config.role().name()
                             + " node missed the end of a closed log and must be restarted: member=" + config.memberId()
                             + " cause=" + error.getMessage(),

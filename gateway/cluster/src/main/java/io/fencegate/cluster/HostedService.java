@@ -36,6 +36,15 @@ public interface HostedService extends ServiceHooks {
         return new ParkSignal();
     }
 
+    /**
+     * Returns whether the service thread runs the media driver after its own work, under the idle policy {@code WAKE}.
+     * That saves a hand-off, but the JDK allocates when it receives datagrams from several senders. A service that
+     * declines calls {@link ClusterNode#wakeDriver()} after it has sent something.
+     */
+    default boolean runsDriver() {
+        return true;
+    }
+
     /** Changes the consensus module's context, after the node has filled it in and just before it is launched. */
     default void configure(final ConsensusModule.Context context) {
         // The node's settings are complete.

@@ -30,8 +30,8 @@ interface NodeIdling extends AutoCloseable {
 
     ClusteredServiceContainer.Context service(ClusteredServiceContainer.Context context);
 
-    /** Asks the service for the signal on which its thread sleeps, if it sleeps on one. Call it before consensus starts. */
-    default void useSignalOf(final HostedService service) {}
+    /** Asks the service how its thread sleeps and sends. Call it before consensus starts. */
+    default void adaptTo(final HostedService service) {}
 
     /** Wakes the consensus thread. Any thread may call it. */
     default void wakeConsensus() {}

@@ -11,6 +11,8 @@ public interface NodeListener {
         DIRECTORY_OUTDATED,
         /** A recording is corrupt. Close the node, {@link ClusterNode#setAside} and launch again. */
         FILE_DAMAGED,
+        /** The service's state no longer matches the log. Close the node and launch it again. */
+        RESTART_REQUIRED,
         /** A callback of the service threw. The cause is what it threw. */
         SERVICE_FAILED,
         /** A component, such as the media driver or consensus module, terminated or failed. Launching again may suffice. */

@@ -41,6 +41,8 @@ final class WakingNode implements NodeIdling {
     /** Set before the consensus and service threads start. */
     private WakeSignal serviceSignal;
 
+    private boolean doesServiceRunDriver;
+
     /** Used by the consensus thread only. */
     private long commitPositionAnnounced;
 
@@ -87,7 +89,7 @@ final class WakingNode implements NodeIdling {
     public ClusteredServiceContainer.Context service(final ClusteredServiceContainer.Context context) {
         final IdleStrategy idle = new WakeIdleStrategy(serviceSignal, 0);
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
-            if (workCount > 0 && !driver.tryFlush()) {
+            if (workCount > 0 && doesServiceRunDriver && !driver.tryFlush()) {
                 consensusSignal.wake();
             }
             idle.idle(workCount);
@@ -96,8 +98,9 @@ final class WakingNode implements NodeIdling {
     }
 
     @Override
-    public void useSignalOf(final HostedService service) {
+    public void adaptTo(final HostedService service) {
         serviceSignal = service.serviceSignal();
+        doesServiceRunDriver = service.runsDriver();
     }
 
     @Override

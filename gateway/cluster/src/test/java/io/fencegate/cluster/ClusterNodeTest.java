@@ -113,7 +113,7 @@ class ClusterNodeTest {
         nodes[leader].close();
 
         final Stop stop = awaitStop(lagging);
-        assertEquals(Reason.COMPONENT_LOST, stop.reason());
+        assertEquals(Reason.RESTART_REQUIRED, stop.reason());
         assertTrue(stop.message().startsWith("the gateway node missed the end of a closed log"), stop.message());
         nodes[lagging].close();
         launch(lagging, new CountingService());

@@ -159,6 +159,9 @@ public final class GatewayMember implements AutoCloseable {
         if (isLogWrong || reason == Reason.DIRECTORY_OUTDATED || reason == Reason.FILE_DAMAGED) {
             return () -> setRaftDirectoryAside(message);
         }
+        if (reason == Reason.RESTART_REQUIRED) {
+            return () -> listener.onProgress(memberId, message);
+        }
         if (cause instanceof DivergedJournalException || cause instanceof JournalCorruptException) {
             return () -> setJournalAside(cause);
         }

@@ -40,7 +40,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
                 new OwnSessions(),
                 new DiskWatch(config.gateway().journal()),
                 doorbell::wake,
-                () -> node.wakeConsensus(),
+                () -> node.wakeDriver(),
                 (agent, cause) -> listener.onStopped(
                         memberId,
                         NodeListener.Reason.SERVICE_FAILED,
@@ -96,6 +96,16 @@ final class HostedReplica implements HostedService, AutoCloseable {
     @Override
     public WakeSignal serviceSignal() {
         return doorbell;
+    }
+
+    @Override
+    public boolean runsDriver() {
+        return false;
+    }
+
+    @Override
+    public boolean stepsDownAtLaterVote() {
+        return true;
     }
 
     @Override

@@ -32,6 +32,10 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
     /** The names of a member's threads, counters and messages. */
     public static final ClusterRole ROLE = new ClusterRole("gateway", "gw");
 
+    /** A snapshot per 64 MiB of log, and at most 1 GiB of log kept for a member that is down. */
+    public static final MaintenanceConfig MAINTENANCE =
+            MaintenanceConfig.DEFAULT.withSnapshotLength(64L << 20).withLogBudget(1L << 30);
+
     /** Validates the cluster's size, and fits the gateway's settings to the node. */
     public MemberConfig {
         if (node.members().size() < 3) {
@@ -75,7 +79,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                 StorageConfig.of(directory, aeronDirectory, 1),
                 ClusterTimings.deployed(),
                 Threading.of(IdlePolicy.WAKE),
-                MaintenanceConfig.DEFAULT);
+                MAINTENANCE);
         return new MemberConfig(
                 node, GatewayConfig.of(aeronDirectory.toString(), JournalConfig.of(directory)), Floor.UNTOLD);
     }

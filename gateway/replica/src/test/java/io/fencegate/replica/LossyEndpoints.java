@@ -3,25 +3,38 @@ package io.fencegate.replica;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Receive endpoints that drop the data of chosen streams at chosen media drivers. Aeron creates it by its name. */
-public final class LossyEndpoints implements ReceiveChannelEndpointSupplier {
+/** Endpoints that drop the data of chosen streams at chosen media drivers. Aeron creates it by its name. */
+public final class LossyEndpoints implements ReceiveChannelEndpointSupplier, SendChannelEndpointSupplier {
     private static final Set<Loss> LOSSES = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> MUTED = ConcurrentHashMap.newKeySet();
 
     /** One stream at one driver. */
     private record Loss(Path aeronDirectory, int streamId) {}
 
     static void drop(final Path aeronDirectory, final int streamId) {
         LOSSES.add(new Loss(aeronDirectory.getFileName(), streamId));
+    }
+
+    /** Drops all that the driver's publications send. */
+    static void mute(final Path aeronDirectory) {
+        MUTED.add(aeronDirectory.getFileName());
+    }
+
+    static void unmute() {
+        MUTED.clear();
     }
 
     static void heal() {
@@ -47,6 +60,23 @@ public final class LossyEndpoints implements ReceiveChannelEndpointSupplier {
                 return !isHeartbeat && LOSSES.contains(new Loss(driver, header.streamId()))
                         ? 0
                         : super.onDataPacket(header, buffer, length, source, transportIndex);
+            }
+        };
+    }
+
+    @Override
+    public SendChannelEndpoint newInstance(
+            final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
+        final Path driver = context.aeronDirectory().toPath().getFileName();
+        return new SendChannelEndpoint(channel, status, context) {
+            @Override
+            public int send(final ByteBuffer buffer) {
+                return MUTED.contains(driver) ? buffer.remaining() : super.send(buffer);
+            }
+
+            @Override
+            public int send(final ByteBuffer buffer, final InetSocketAddress destination) {
+                return MUTED.contains(driver) ? buffer.remaining() : super.send(buffer, destination);
             }
         };
     }

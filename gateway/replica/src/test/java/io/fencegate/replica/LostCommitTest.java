@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +35,7 @@ class LostCommitTest {
     @BeforeEach
     void startCluster(@TempDir final Path directory) {
         System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, LossyEndpoints.class.getName());
+        System.setProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, LossyEndpoints.class.getName());
         cluster = new TestCluster(directory, UnaryOperator.identity());
         cluster.startAll();
     }
@@ -41,16 +43,34 @@ class LostCommitTest {
     @AfterEach
     void stopCluster() {
         System.clearProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
+        System.clearProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
+        LossyEndpoints.unmute();
         LossyEndpoints.heal();
         cluster.close();
     }
 
     @Test
     void anEntryThatAeronCommitsWithoutAMajorityIsNotAcknowledged() {
+        final int leader = loseACommit(cluster::stop);
+        cluster.start(leader);
+        cluster.awaitNotice("member " + leader + " moved its journal");
+        assertEquals(List.of("new"), cluster.finish());
+    }
+
+    @Test
+    void aMemberThatAppliedTheEntryRestartsWhenItsLogIsTruncated() {
+        final int leader = loseACommit(member -> LossyEndpoints.mute(cluster.aeronDirectory(member)));
+        LossyEndpoints.unmute();
+        cluster.awaitNotice("member " + leader + " has applied log entries that the leader lacks");
+        cluster.awaitNotice("member " + leader + " moved its journal");
+        assertEquals(List.of("new"), cluster.finish());
+    }
+
+    /** Returns the leader that applied the lost entry, after the client's write has succeeded at another one. */
+    private int loseACommit(final IntConsumer removeLeader) {
         final int oldLeader = stopLeaderWithAnUnreplicatedTail();
         final int leader = cluster.leader();
         final int follower = cluster.follower();
-
         try (FencegateClient client = FencegateClient.connect(cluster.client(2))) {
             final FencedWriter writer = client.open(grant("orders", 2));
             final long position = cluster.member(leader).position();
@@ -64,15 +84,13 @@ class LostCommitTest {
             cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
             assertThrows(TimeoutException.class, () -> write.get(500, TimeUnit.MILLISECONDS));
 
-            cluster.stop(leader);
-            assertEquals(position, cluster.member(follower).position(), "only the stopped leader had the write");
+            removeLeader.accept(leader);
+            assertEquals(position, cluster.member(follower).position(), "only that leader had the write");
             LossyEndpoints.heal();
             assertEquals(position + 1, write.join(), "the new leader accepts the repeated write");
         }
 
-        cluster.start(leader);
-        cluster.awaitNotice("member " + leader + " moved its journal");
-        assertEquals(List.of("new"), cluster.finish());
+        return leader;
     }
 
     private int stopLeaderWithAnUnreplicatedTail() {

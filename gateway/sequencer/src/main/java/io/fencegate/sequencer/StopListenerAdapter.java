@@ -49,7 +49,7 @@ record StopListenerAdapter(StopListener listener) implements NodeListener {
         return switch (reason) {
             case CONFIGURATION, DIRECTORY_OUTDATED -> StopReason.CONFIGURATION;
             case FILE_DAMAGED, SERVICE_FAILED -> StopReason.IMPOSSIBLE_STATE;
-            case COMPONENT_LOST -> StopReason.CLUSTER_LOST;
+            case RESTART_REQUIRED, COMPONENT_LOST -> StopReason.CLUSTER_LOST;
         };
     }
 }

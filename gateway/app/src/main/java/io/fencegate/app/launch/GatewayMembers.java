@@ -210,7 +210,7 @@ public final class GatewayMembers {
                 case CONFIGURATION -> ExitCode.USAGE;
                 case DIRECTORY_OUTDATED, FILE_DAMAGED -> ExitCode.VIOLATION;
                 case SERVICE_FAILED -> ExitCode.IMPOSSIBLE;
-                case COMPONENT_LOST -> ExitCode.LOST;
+                case RESTART_REQUIRED, COMPONENT_LOST -> ExitCode.LOST;
             };
             FailStop.stop(exitCode, message, cause);
         }

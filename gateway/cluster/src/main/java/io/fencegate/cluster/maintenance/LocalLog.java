@@ -22,6 +22,7 @@ final class LocalLog implements AutoCloseable {
     private final AeronArchive archive;
     private NodeStateFile votes;
     private Snapshots snapshots = new Snapshots(LogPositions.NONE, LogPositions.NONE, List.of());
+    private long lastTermId = Aeron.NULL_VALUE;
     private long purgedLast = Aeron.NULL_VALUE;
     private Recording log;
     private Recording found;
@@ -38,6 +39,8 @@ final class LocalLog implements AutoCloseable {
         }
         try (RecordingLog recordings = new RecordingLog(cluster, false)) {
             snapshots = Snapshots.of(recordings.entries());
+            final RecordingLog.Entry term = recordings.findLastTerm();
+            lastTermId = term == null ? Aeron.NULL_VALUE : term.leadershipTermId;
             final long recordingId = recordings.findLastTermRecordingId();
             log = recordingId == Aeron.NULL_VALUE ? null : find(recordingId);
         }
@@ -47,6 +50,11 @@ final class LocalLog implements AutoCloseable {
         }
         final long end = archive.getMaxRecordedPosition(log.id());
         return new LogPositions(log.start(), end, committed, snapshots.newest(), snapshots.second());
+    }
+
+    /** The log's last term as of {@link #read}, or -1. */
+    long lastTermId() {
+        return lastTermId;
     }
 
     /** Highest term for which this node stood or voted, -1 for none. */

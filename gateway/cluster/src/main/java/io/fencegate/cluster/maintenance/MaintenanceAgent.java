@@ -254,7 +254,8 @@ public final class MaintenanceAgent implements Agent {
                     + members.unaware(membership.incarnation()));
             return 0;
         }
-        if (!seeding.has(goal.logEnd())) {
+        final boolean isOfOlderTerm = service.stepsDownAtLaterVote() && localLog.lastTermId() < goal.candidateTermId();
+        if (isOfOlderTerm || !seeding.has(goal.logEnd())) {
             return 0;
         }
         seeding.close();

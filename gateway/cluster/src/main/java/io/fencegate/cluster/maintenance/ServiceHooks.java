@@ -24,6 +24,14 @@ public interface ServiceHooks {
         return false;
     }
 
+    /**
+     * Returns whether a leader steps down when a follower has voted in a later term. If so, a reseeding node waits for the
+     * log of the latest term, and so cannot mistake a deposed leader's log for it. Otherwise that wait might never end.
+     */
+    default boolean stepsDownAtLaterVote() {
+        return false;
+    }
+
     /** Called about once a second, for example to reload credentials. */
     default void onMaintenanceTick() {
         // Periodic work is optional.

@@ -59,12 +59,7 @@ final class LeaderDuty implements ReplayBounds {
         if (leadership == null) {
             return 0;
         }
-        final int inquiries = answerInquiry();
-        final int batches = leadership.flush(session);
-        if (batches > 0) {
-            parts.wakeConsensus().run();
-        }
-        return inquiries + batches;
+        return answerInquiry() + leadership.flush(session);
     }
 
     /** Whether the event loop should read more requests before the next log entry is sent. */

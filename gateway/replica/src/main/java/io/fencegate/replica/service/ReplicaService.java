@@ -158,6 +158,9 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             work += cycleWork;
         } while (cycleWork > 1 && ++cycles < CYCLES_PER_BATCH && leader.wantsMoreRequests());
         work += leader.afterRequests();
+        if (work > 0) {
+            parts.wakeConsensus().run();
+        }
         replica.journal().syncIfDue(nowNs);
         return work + replica.wakeAgents();
     }
