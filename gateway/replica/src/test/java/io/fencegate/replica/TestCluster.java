@@ -17,6 +17,7 @@ import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.LogicalRecord;
 import io.fencegate.journal.Replay;
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.GatewayConfig;
@@ -117,6 +118,10 @@ final class TestCluster implements NodeListener, AutoCloseable {
 
     Path journal(final int member) {
         return MemberConfig.journalOf(directory(member));
+    }
+
+    boolean isTrimmed(final int member) {
+        return !new JournalDirectory(journal(member)).trimmed().isEmpty();
     }
 
     ClientConfig client(final long clientId) {
