@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.Configuration;
+import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.WriteUnansweredException;
@@ -66,6 +67,28 @@ class LostCommitTest {
         assertEquals(List.of("new"), cluster.finish());
     }
 
+    @Test
+    void aRecordThatNobodyRepeatsIsRemovedInAnIdleCluster() {
+        final int oldLeader = stopLeaderWithAnUnreplicatedTail();
+        final int leader = cluster.leader();
+        final long position;
+        try (FencegateClient client = FencegateClient.connect(hasty(2))) {
+            final FencedWriter writer = client.open(grant("orders", 2));
+            position = cluster.member(leader).position();
+            LossyEndpoints.drop(cluster.aeronDirectory(cluster.follower()), LOG_STREAM);
+            assertThrows(WriteUnansweredException.class, () -> writer.write(payload("new", 8)));
+        }
+        reportOldLog(oldLeader);
+        cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
+        cluster.stop(leader);
+        LossyEndpoints.heal();
+        cluster.leader();
+        cluster.start(leader);
+
+        cluster.awaitNotice("member " + leader + " moved its journal");
+        assertEquals(List.of(), cluster.finish());
+    }
+
     /** Returns the leader that applied the lost entry, after the client's write has succeeded at another one. */
     private int loseACommit(final IntConsumer removeLeader) {
         final int oldLeader = stopLeaderWithAnUnreplicatedTail();
@@ -78,9 +101,7 @@ class LostCommitTest {
             final CompletableFuture<Long> write = CompletableFuture.supplyAsync(
                     () -> writer.write(payload("new", 8)).position());
 
-            // It reports its old log, and does not hear that it has to truncate it.
-            LossyEndpoints.drop(cluster.aeronDirectory(oldLeader), CONSENSUS_STREAM);
-            cluster.start(oldLeader);
+            reportOldLog(oldLeader);
             cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
             assertThrows(TimeoutException.class, () -> write.get(500, TimeUnit.MILLISECONDS));
 
@@ -94,9 +115,7 @@ class LostCommitTest {
     }
 
     private int stopLeaderWithAnUnreplicatedTail() {
-        final long second = TimeUnit.SECONDS.toNanos(1);
-        try (FencegateClient client =
-                FencegateClient.connect(cluster.client(1).withTimeouts(3 * second, second, second))) {
+        try (FencegateClient client = FencegateClient.connect(hasty(1))) {
             final FencedWriter writer = client.open(grant("orders", 1));
             final int leader = cluster.leader();
             LossyEndpoints.drop(cluster.aeronDirectory((leader + 1) % 3), LOG_STREAM);
@@ -106,5 +125,16 @@ class LostCommitTest {
             LossyEndpoints.heal();
             return leader;
         }
+    }
+
+    /** The member reports the length of its old log, and does not hear that it has to truncate it. */
+    private void reportOldLog(final int member) {
+        LossyEndpoints.drop(cluster.aeronDirectory(member), CONSENSUS_STREAM);
+        cluster.start(member);
+    }
+
+    private ClientConfig hasty(final long clientId) {
+        final long second = TimeUnit.SECONDS.toNanos(1);
+        return cluster.client(clientId).withTimeouts(3 * second, second, 3 * second);
     }
 }

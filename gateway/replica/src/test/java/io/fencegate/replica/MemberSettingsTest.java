@@ -6,13 +6,11 @@ import static io.fencegate.replica.Writes.payload;
 import static io.fencegate.replica.Writes.writeNumbers;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Grant;
@@ -72,7 +70,8 @@ class MemberSettingsTest {
             writer.write(payload(2, 8));
             cluster.await("the new key", () -> refusalOf(() -> client.open(sealed("stock", NEW_KEY))) == null);
             assertEquals(Verdict.LOGIN_REQUIRED, refusalOf(() -> read(cluster.client(2))));
-            assertThrows(LoginRefusedException.class, () -> read(worker.withCredentials("worker", "not the secret")));
+            final ClientConfig guessing = worker.withCredentials("worker", "not the secret");
+            assertEquals(Verdict.WRONG_CREDENTIALS, refusalOf(() -> read(guessing)));
             cluster.start(leader);
         }
         assertEquals(numbers(2), cluster.finish());

@@ -46,7 +46,7 @@ public final class Leadership {
             final Outlet responses,
             final Tally tally,
             final BooleanSupplier isLowOnSpace) {
-        state.checkMayLead();
+        state.checkEndsWithLog();
         this.state = state;
         memory.fences().copyFrom(state.fences());
         batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);

@@ -49,6 +49,7 @@ public final class Confirmations implements LongConsumer {
     private StepDown stepDown;
     private int leaderId = NO_MEMBER;
     private long leaderTerm = QuorumTracker.NO_TERM;
+    private long leaderCommit;
     private long checkedTerm = QuorumTracker.NO_TERM;
     private long recordingId;
     private int recordedCounterId = CountersReader.NULL_COUNTER_ID;
@@ -150,6 +151,7 @@ public final class Confirmations implements LongConsumer {
         if (leaderTerm != term) {
             return;
         }
+        state.onLeaderCommit(leaderCommit);
         final long recorded = hasLeadersLog(term) ? recordedPosition(isHeartbeatDue || sentPosition == 0) : 0;
         if (recorded > sentPosition || isHeartbeatDue) {
             final long voteTerm = consensus.nodeStateFile().candidateTerm().candidateTermId();
@@ -209,6 +211,7 @@ public final class Confirmations implements LongConsumer {
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
             leaderId = sender;
             leaderTerm = logTerm;
+            leaderCommit = ConfirmationDescriptor.logPosition(buffer, offset);
         }
     }
 }

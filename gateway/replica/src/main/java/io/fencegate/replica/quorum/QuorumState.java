@@ -9,6 +9,7 @@ public final class QuorumState {
     private volatile long leadingTerm = QuorumTracker.NO_TERM;
     private volatile long confirmedPosition;
     private volatile boolean isLowOnSpace;
+    private volatile long joinPosition = Long.MAX_VALUE;
 
     /** {@return the term in which this member leads, or {@link QuorumTracker#NO_TERM}} */
     public long leadingTerm() {
@@ -38,6 +39,17 @@ public final class QuorumState {
      */
     public void onChecked(final long logPosition) {
         checkedPosition.setRelease(logPosition);
+    }
+
+    /** {@return the first commit position that this member has heard from its leader, or else the maximum} */
+    public long joinPosition() {
+        return joinPosition;
+    }
+
+    void onLeaderCommit(final long logPosition) {
+        if (joinPosition == Long.MAX_VALUE) {
+            joinPosition = logPosition;
+        }
     }
 
     long checkedPosition() {

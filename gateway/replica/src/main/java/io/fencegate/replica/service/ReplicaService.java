@@ -50,6 +50,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private volatile boolean isCancelled;
     private volatile boolean isOpen;
     private long writerSession = ReplicaSnapshot.NO_SESSION;
+    private boolean hasCaughtUp;
     private boolean isWaiting;
     private boolean isClosed;
 
@@ -149,6 +150,11 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     public int doBackgroundWork(final long nowNs) {
         if (isWaiting || !isOpen) {
             return 0;
+        }
+        if (!hasCaughtUp && cluster.logPosition() >= parts.quorum().joinPosition()) {
+            // The journal was opened before the leader named that position, so the log has now delivered all of it.
+            replica.state().checkEndsWithLog();
+            hasCaughtUp = true;
         }
         int work = leader.beforeRequests(cluster, writerSession, nowNs);
         int cycles = 0;

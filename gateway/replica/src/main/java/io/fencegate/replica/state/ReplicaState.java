@@ -101,11 +101,11 @@ public final class ReplicaState {
     }
 
     /**
-     * Checks that this member may lead. A new leader has applied the whole log, so its journal must end there.
+     * Checks the journal of a member that has applied the whole log: a new leader, or a follower that has caught up.
      *
      * @throws DivergedJournalException if the journal has records that the log lacks
      */
-    public void checkMayLead() {
+    public void checkEndsWithLog() {
         if (loggedPosition != 0 && loggedPosition != position) {
             throw DivergedJournalException.ofJournal(
                     "positionLast=" + position + ", but the log ends at position=" + loggedPosition);

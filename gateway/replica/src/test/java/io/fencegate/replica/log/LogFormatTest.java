@@ -79,7 +79,7 @@ class LogFormatTest implements ReplicaJournal {
         }
         final ReplicaState ahead = new ReplicaState(fences, this, new LogPoint(0x11, 4, 0), false);
         apply(ahead, BATCH);
-        assertThrows(DivergedJournalException.class, ahead::checkMayLead);
+        assertThrows(DivergedJournalException.class, ahead::checkEndsWithLog);
         assertThrows(DivergedJournalException.class, () -> apply(ahead, BATCH), "the log was truncated");
         assertEquals(List.of(), appended);
     }
