@@ -40,6 +40,10 @@
         </dependency>
         <dependency>
             <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-cluster</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
             <artifactId>fencegate-sequencer</artifactId>
         </dependency>
         <dependency>

@@ -4,6 +4,7 @@ import io.fencegate.benchmarks.epsilon.EpsilonRig;
 import io.fencegate.benchmarks.latency.DisturbedRig;
 import io.fencegate.benchmarks.latency.FirstWritesRig;
 import io.fencegate.benchmarks.latency.MatrixRig;
+import io.fencegate.benchmarks.latency.MemberAllocationRig;
 import io.fencegate.benchmarks.latency.RoundTripRig;
 import io.fencegate.benchmarks.latency.SessionsRig;
 import io.fencegate.benchmarks.peers.PeersRig;
@@ -30,6 +31,7 @@ final class Rigs {
             new TableRig(),
             new EpsilonRig(),
             new DiskRig(),
+            new MemberAllocationRig(),
             new AcquireRig(),
             new MemoryRig(),
             new RecoveryRig(),

@@ -53,12 +53,21 @@ final class Allocations {
      */
     static <T> Measure row(
             final String what, final Paired<T> pairs, final ToLongFunction<T> bytes, final ToLongFunction<T> messages) {
+        return row(what, pairs.subjects(), pairs.blocksWanted(), bytes, messages);
+    }
+
+    /** The same for blocks that have no baseline. */
+    static <T> Measure row(
+            final String what,
+            final List<T> blocks,
+            final int blocksWanted,
+            final ToLongFunction<T> bytes,
+            final ToLongFunction<T> messages) {
         final Goal goal = Goal.atMost(0);
-        if (pairs.isEmpty()) {
+        if (blocks.isEmpty()) {
             return new Measure("P5", what, goal, Outcome.PARTIAL, List.of(), List.of())
                     .withNote("stopped before the first pair of blocks");
         }
-        final List<T> blocks = pairs.subjects();
         final long bytesAll = blocks.stream().mapToLong(bytes).sum();
         final long messagesAll = blocks.stream().mapToLong(messages).sum();
         final double mean = (double) bytesAll / messagesAll;
@@ -69,7 +78,7 @@ final class Allocations {
                                 .filter(block -> bytes.applyAsLong(block) == 0)
                                 .count() + " of "
                         + blocks.size());
-        return pairs.isComplete() ? row : row.partial("stopped after blocks=" + blocks.size());
+        return blocks.size() == blocksWanted ? row : row.partial("stopped after blocks=" + blocks.size());
     }
 
     private static <T> double least(
