@@ -7,12 +7,14 @@ import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.PeersRig;
 import io.fencegate.benchmarks.peers.PeersSize;
+import io.fencegate.benchmarks.peers.ReplicatedRig;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +30,9 @@ import picocli.CommandLine.Parameters;
                     + " class. A peer that is not installed is reported as skipped."
                     + " One client acquires and releases each lock."
                     + " Fencegate runs in its own process with the laptop and pinned profiles."
-                    + " Writes are sent back to back, and at 200 per second."
+                    + " Writes are sent back to back, and at 200 per second.",
+            "With --replicated, every system has three members and syncs each write. Blocking and pipelined"
+                    + " writes are measured, and no locks."
         },
         footer = {
             "",
@@ -49,16 +53,26 @@ final class PeersCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "NAME",
             description = "Systems to compare with: redis, postgresql, etcd, zookeeper, hazelcast, bookkeeper"
-                    + " (default: all).")
+                    + "; with --replicated: echo, etcd, zookeeper (default: all).")
     private List<String> names = List.of();
 
     @Option(
             names = "--writers",
             split = ",",
-            defaultValue = "1,16",
-            description =
-                    "Numbers of concurrent writers, each with its own connection (default:" + " ${DEFAULT-VALUE}).")
+            description = "Numbers of concurrent blocking writers, each with its own connection (default: 1,16; with"
+                    + " --replicated, 1).")
     private List<Integer> writers;
+
+    @Option(
+            names = "--replicated",
+            description = "Compare a replicated gateway with an echoing Aeron Cluster, etcd and ZooKeeper.")
+    private boolean isReplicated;
+
+    @Option(
+            names = "--window",
+            split = ",",
+            description = "With --replicated, numbers of pending writes of the pipelined writer (default: 64,1000).")
+    private List<Integer> windows;
 
     @Option(
             names = "--length",
@@ -89,30 +103,51 @@ final class PeersCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         check();
         final Path home = Path.of(System.getProperty("fencegate.home", "."));
-        final List<String> chosen = names.isEmpty() ? PeersSize.allNames() : names;
-        if (isInstall) {
-            install(home, chosen);
+        final List<String> chosen = names.isEmpty() ? known() : names;
+        final List<String> installable =
+                chosen.stream().filter(PeersSize.allNames()::contains).toList();
+        if (isInstall && !installable.isEmpty()) {
+            install(home, installable);
         }
-        final Sheet sheet = options.begin("Peers", terminal, interruption);
-        final PeersRig rig = PeersRig.of(home, PeersSize.of(chosen, writers, length, seconds));
+        final Sheet sheet = options.begin(isReplicated ? "Replicated peers" : "Peers", terminal, interruption);
+        final PeersSize size = PeersSize.of(chosen, writers(), length, seconds);
+        final Sheet.Measuring rig =
+                isReplicated ? ReplicatedRig.of(home, size, windows())::run : PeersRig.of(home, size)::run;
         sheet.measure(
                 "peers",
                 Effort.FULL,
                 Idling.fitting(sheet.cores()),
-                rig::run,
-                (outcome, reason) -> List.of(
-                        new Measure("", rig.description(), Goal.reported(), outcome, List.of(), List.of(reason))));
+                rig,
+                (outcome, reason) -> List.of(new Measure(
+                        "", "the comparison with peers", Goal.reported(), outcome, List.of(), List.of(reason))));
         return sheet.show(tables -> tables.get(PeersRig.CHART));
+    }
+
+    private List<String> known() {
+        return isReplicated ? ReplicatedRig.names() : PeersSize.allNames();
+    }
+
+    private List<Integer> writers() {
+        return Objects.requireNonNullElse(writers, isReplicated ? List.of(1) : List.of(1, 16));
+    }
+
+    private List<Integer> windows() {
+        return Objects.requireNonNullElse(windows, List.of(64, 1000));
     }
 
     private void check() {
         for (final String name : names) {
-            if (!PeersSize.allNames().contains(name)) {
-                throw options.wrong(
-                        "no such peer: " + name + "; choose one of: " + String.join(", ", PeersSize.allNames()));
+            if (!known().contains(name)) {
+                throw options.wrong("no such peer: " + name + "; choose one of: " + String.join(", ", known()));
             }
         }
-        for (final int count : writers) {
+        if (windows != null && !isReplicated) {
+            throw options.wrong("--window needs --replicated");
+        }
+        for (final int window : windows()) {
+            options.check("--window", window, 1, ReplicatedRig.WINDOW_MAX);
+        }
+        for (final int count : writers()) {
             options.check("--writers", count, 1, PeersSize.WRITERS_MAX);
         }
         options.check("--length", length, PeersSize.LENGTH_MIN, PeersSize.LENGTH_MAX);

@@ -1,7 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
 import io.aeron.CommonContext;
-import io.fencegate.app.process.ChildProcess;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.server.FencegateServer;
 import io.fencegate.benchmarks.peers.server.Programs;
@@ -65,16 +64,9 @@ final class Deployment implements AutoCloseable {
     private void addClient(
             final String name, final Class<? extends Peer> adapter, final String channel, final Path directory)
             throws IOException {
-        final List<String> command = Programs.java(
-                System.getProperty("java.class.path"),
-                adapter.getName(),
-                server.endpointsFile().toString(),
-                channel);
-        command.addAll(
-                1,
-                ChildProcess.flags().stream()
-                        .filter(flag -> flag.startsWith("--add-opens"))
-                        .toList());
-        subjects.add(new Subject(name, server.handle(), new LoadProcess(command, Files.createDirectories(directory))));
+        final List<String> command =
+                Programs.ownJava(adapter, server.endpointsFile().toString(), channel);
+        subjects.add(new Subject(
+                name, List.of(server.handle()), new LoadProcess(command, Files.createDirectories(directory))));
     }
 }

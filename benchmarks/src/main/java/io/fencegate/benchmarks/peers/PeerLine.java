@@ -5,7 +5,9 @@ import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.subject.Subject.Sample;
+import io.fencegate.benchmarks.rig.Results;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
@@ -40,6 +42,14 @@ record PeerLine(
             return all;
         }
 
+        /** Saves the distribution of all rounds, if there are any. */
+        void keep(final Results results, final String peerName, final Workload workload) {
+            if (!samples.isEmpty()) {
+                final String name = title + " " + peerName + " " + workload;
+                results.histogram(PeersRig.CHART, name.toLowerCase(Locale.ROOT).replaceAll("\\W+", "-"), merged());
+            }
+        }
+
         /** A mean, because the kernel counts CPU time in ticks of 10 ms. */
         long cpuPercent(final ToDoubleFunction<Sample> cores) {
             return Math.round(
@@ -63,6 +73,23 @@ record PeerLine(
     /** One row for each of ours: how many times as long the peer takes. */
     List<Measure> rows() {
         return ours.stream().map(this::row).toList();
+    }
+
+    /** Fencegate's p50 divided by the peer's or, for a pipeline, its throughput divided by the peer's. */
+    Measure rowAgainst(final Goal goal) {
+        final Series own = ours.get(0);
+        final boolean isPipelined = workload.isPipelined();
+        return Measure.ratio(
+                        "",
+                        "replicated write " + (isPipelined ? "throughput" : "p50") + " against " + title() + "; "
+                                + workload,
+                        goal,
+                        new Paired<>(own.blocks(), peer.blocks(), roundsWanted),
+                        isPipelined ? Block::rate : Block::p50Us,
+                        new Measure.Names(own.title(), title()),
+                        isPipelined ? "/s" : "us")
+                .withNote("version " + version + "; " + operation + "; unlike: " + unlike)
+                .withNote(peer.cpuNote() + "; " + own.cpuNote());
     }
 
     private Measure row(final Series own) {

@@ -6,7 +6,6 @@ import io.fencegate.benchmarks.rig.Run;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -65,7 +64,7 @@ record PeerRun(
         final List<PeerLine.Series> series = new ArrayList<>();
         for (int i = 0; i < subjects.size(); i++) {
             series.add(new PeerLine.Series(subjects.get(i).name(), samples.get(i)));
-            keep(series.get(i), workload);
+            series.get(i).keep(run.results(), system.name(), workload);
         }
         return new PeerLine(
                 peer.load().call("version"),
@@ -91,14 +90,6 @@ record PeerRun(
             if (!deployment.subjects().contains(measured)) {
                 deployment.server().setRunning(isRunning);
             }
-        }
-    }
-
-    private void keep(final PeerLine.Series series, final Workload workload) {
-        if (!series.samples().isEmpty()) {
-            final String name = series.title() + " " + system.name() + " " + workload;
-            run.results()
-                    .histogram(PeersRig.CHART, name.toLowerCase(Locale.ROOT).replaceAll("\\W+", "-"), series.merged());
         }
     }
 }

@@ -94,7 +94,7 @@ public final class PeersRig implements Rig {
     public List<Measure> run(final Run run) throws Exception {
         final PeersSize wanted = size == null ? PeersSize.of(run.effort()) : size;
         final List<Measure> rows = new ArrayList<>();
-        final PeersTable table = new PeersTable();
+        final PeersTable table = new PeersTable(PeersTable.SINGLE);
         for (final PeerSystem system : systems) {
             if (!wanted.names().contains(system.name())) {
                 continue;
@@ -145,7 +145,7 @@ public final class PeersRig implements Rig {
                         ours.add(deployments.add(
                                 new Deployment(launcher, profile, scratch.directory(), durability.isSynced())));
                     }
-                    final Subject peer = new Subject(system.title(), server.handle(), load);
+                    final Subject peer = new Subject(system.title(), List.of(server.handle()), load);
                     new PeerRun(run, wanted, system, durability, peer, ours).measure(line -> add(line, rows, table));
                 }
             } catch (final WrongAnswerException wrong) {
@@ -168,8 +168,7 @@ public final class PeersRig implements Rig {
     }
 
     /** The others are measured all the same; a failed row makes the run a failed one. */
-    private static void broken(
-            final String what, final String reason, final List<Measure> rows, final PeersTable table) {
+    static void broken(final String what, final String reason, final List<Measure> rows, final PeersTable table) {
         rows.add(Measure.failed("", what, Goal.reported(), reason));
         table.fail(what, reason);
     }

@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
+import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.measure.Spread;
 import io.fencegate.benchmarks.peers.load.Block;
 import io.fencegate.benchmarks.peers.subject.Subject.Sample;
@@ -15,11 +16,12 @@ import java.util.stream.Stream;
 /** The report of {@code bench peers}: one table for each peer and workload. One thread. */
 final class PeersTable {
     private static final String HEAD = """
-            | system | p50 µs | p99 µs | per second | server CPU | client CPU | p50, Fencegate / peer |
+            | system | p50 µs | p99 µs | per second | server CPU | client CPU | %s, Fencegate / peer |
             |---|---:|---:|---:|---:|---:|---:|
             """;
 
-    private static final String METHOD = """
+    /** The method of the comparison with one server each. */
+    static final String SINGLE = """
             Every server and every load is a process of its own. Each client is a thread that makes blocking calls, back to
             back or, at a stated rate, with a sleep between them; a call is timed from when it is made. Latencies and rates
             are medians of blocks that took turns. A ratio is the median (min to max) of the ratios within a round. CPU is
@@ -31,15 +33,39 @@ final class PeersTable {
               their lease commands travel over UDP. A spinning server is stopped (SIGSTOP) while others are measured.
             """;
 
+    /** The method of the comparison with three members each. */
+    static final String REPLICATED = """
+            Every system has three members on this machine, and syncs a write on a majority before it is acknowledged. Every
+            member and every load is a process of its own, and clients connect to the leader. A blocking writer sends back to
+            back or at a stated rate. A pipelined writer keeps a window of writes to one resource pending on one connection.
+            Latencies and rates are medians of alternating blocks. A ratio is the median (min to max) of the ratios within a
+            round. CPU is the mean, in percent of one core, summed over the members. Except for the echoing cluster, each
+            system refused a stale write before and after.
+
+            What is unlike:
+            - **Fencegate**: `gateway --node I` with the default profile, over UDP, without seals or login; checks the token
+              of every write and keeps a record of each, in its Raft log and in each member's journal.
+            """;
+
+    private final String method;
     private final StringBuilder tables = new StringBuilder();
     private final Map<String, String> unlike = new LinkedHashMap<>();
     private final List<String> skipped = new ArrayList<>();
 
+    PeersTable(final String method) {
+        this.method = method;
+    }
+
     void add(final PeerLine line) {
-        tables.append("### " + line.title() + ": " + line.what() + "\n").append(HEAD);
+        final boolean isPipelined = line.workload().isPipelined();
+        tables.append("### " + line.title() + ": " + line.what() + "\n")
+                .append(HEAD.formatted(isPipelined ? "per second" : "p50"));
         tables.append(row(line.title() + " " + line.version(), line.peer(), ""));
         for (final PeerLine.Series ours : line.ours()) {
-            tables.append(row(ours.title(), ours, ratio(line.peer().blocks(), ours.blocks())));
+            tables.append(row(
+                    ours.title(),
+                    ours,
+                    ratio(line.peer().blocks(), ours.blocks(), isPipelined ? Block::rate : Block::p50Us)));
         }
         tables.append('\n');
         unlike.putIfAbsent(line.title(), line.unlike());
@@ -72,13 +98,8 @@ final class PeersTable {
         return number(Spread.of(blocks.stream().mapToDouble(value).toArray()).median());
     }
 
-    private static String ratio(final List<Block> peer, final List<Block> ours) {
-
-        final double[] ratios = new double[peer.size()];
-        for (int i = 0; i < ratios.length; i++) {
-            ratios[i] = ours.get(i).p50Us() / peer.get(i).p50Us();
-        }
-        final Spread spread = Spread.of(ratios);
+    private static String ratio(final List<Block> peer, final List<Block> ours, final ToDoubleFunction<Block> value) {
+        final Spread spread = new Paired<>(ours, peer, ours.size()).ratio(value);
         return number(spread.median()) + " (" + number(spread.min()) + " to " + number(spread.max()) + ")";
     }
 
@@ -92,7 +113,7 @@ final class PeersTable {
     String markdown() {
         final StringBuilder text = new StringBuilder(tables);
         if (!unlike.isEmpty()) {
-            text.append(METHOD);
+            text.append(method);
             unlike.forEach((title, what) -> text.append("- **")
                     .append(title)
                     .append("**: ")

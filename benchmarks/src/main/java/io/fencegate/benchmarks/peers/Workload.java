@@ -7,10 +7,22 @@ package io.fencegate.benchmarks.peers;
  * @param durability of every subject
  * @param clients threads, each with its own connection
  * @param rate operations a second of each client; 0 for back to back
+ * @param window pending writes of a pipelined client; 0 for blocking calls
  */
-record Workload(boolean isLock, DurabilityClass durability, int clients, int rate) {
+record Workload(boolean isLock, DurabilityClass durability, int clients, int rate, int window) {
+    Workload(final boolean isLock, final DurabilityClass durability, final int clients, final int rate) {
+        this(isLock, durability, clients, rate, 0);
+    }
+
+    boolean isPipelined() {
+        return window > 0;
+    }
+
     @Override
     public String toString() {
+        if (isPipelined()) {
+            return durability + ", pipelined, window=" + window;
+        }
         return durability + (isLock ? ", clients=" : ", writers=") + clients + (rate == 0 ? "" : ", " + rate + "/s");
     }
 }

@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>The service container's thread.
  */
-class EchoService implements ClusteredService {
+public class EchoService implements ClusteredService {
     private static final int TRIES = 10;
 
     private Cluster cluster;

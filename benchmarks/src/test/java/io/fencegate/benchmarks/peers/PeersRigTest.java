@@ -3,6 +3,7 @@ package io.fencegate.benchmarks.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.load.Block;
@@ -36,7 +37,7 @@ class PeersRigTest {
 
     @Test
     void theTableShowsMediansAndRatiosOfRounds() {
-        final PeersTable table = new PeersTable();
+        final PeersTable table = new PeersTable(PeersTable.SINGLE);
         table.add(new PeerLine(
                 "1.0",
                 "write",
@@ -52,6 +53,28 @@ class PeersRigTest {
         assertTrue(text.contains(" | 50 % | 25 % | 0.167 (0.125 to 0.250) |"), text);
         assertTrue(text.contains("| Ours UDP | 10.0 | "), text);
         assertTrue(text.contains("- **Q** is not measured: no q found"), text);
+    }
+
+    @Test
+    void aReplicatedRowDividesFencegateByThePeer() {
+        final PeerLine.Series peer = series("P", 40_000);
+        final List<PeerLine.Series> ours = List.of(series("Ours", 10_000));
+        final PeerLine blocking =
+                new PeerLine("1.0", "write", "all", new Workload(false, DurabilityClass.SYNCED, 1, 0), peer, ours, 1);
+        final PeerLine pipelined = new PeerLine(
+                "1.0", "write", "all", new Workload(false, DurabilityClass.SYNCED, 1, 0, 8), peer, ours, 1);
+        assertEquals(
+                0.25,
+                blocking.rowAgainst(Goal.reported()).figures().get(0).spread().median(),
+                0.01);
+        assertEquals(
+                4,
+                pipelined.rowAgainst(Goal.reported()).figures().get(0).spread().median(),
+                0.01);
+        final PeersTable table = new PeersTable(PeersTable.REPLICATED);
+        table.add(pipelined);
+        assertTrue(table.markdown().contains("| per second, Fencegate / peer |"), table::markdown);
+        assertTrue(table.markdown().contains("| 4.00 (4.00 to 4.00) |"), table::markdown);
     }
 
     private static PeerLine.Series series(final String title, final long... nanos) {

@@ -11,6 +11,15 @@ public interface FencedWrites extends AutoCloseable {
      */
     boolean write(byte[] payload) throws Exception;
 
+    /**
+     * Pipelines writes under the same token. {@link #write} may only be called while none of them is pending.
+     *
+     * @return the pipeline
+     */
+    default Pipeline pipeline() {
+        throw new UnsupportedOperationException("this peer's adapter has no pipeline");
+    }
+
     @Override
     void close();
 }

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code open WRITERS LENGTH}: connects writers, each with a resource of its own
  *   <li>{@code write MILLIS [RATE]}: one block of all writers, then each reads back what it wrote last
  *   <li>{@code fence}: a newer holder opens each resource, the writers must be refused, and are closed
+ *   <li>{@code pipeline MILLIS WINDOW}: one block of the only writer, with so many writes pending
+ *   <li>{@code fence-pipeline}: as {@code fence}, for a pipelined write of the only writer
  *   <li>{@code contend}: shows that the lock excludes a second client; the first time it is connected
  *   <li>{@code lock MILLIS}: one block of acquire and release, one client
  * </ul>
@@ -101,6 +103,15 @@ public final class PeerLoad {
                 closeWriters();
                 yield "";
             }
+            case "pipeline" ->
+                onlyWriter()
+                        .pipeline(millis(words[1]), Integer.parseInt(words[2]))
+                        .toWords();
+            case "fence-pipeline" -> {
+                onlyWriter().fencePipeline(peer);
+                closeWriters();
+                yield "";
+            }
             case "contend" -> {
                 if (locks == null) {
                     locks = LockedPair.connect(peer, "lock-" + runs++);
@@ -131,6 +142,13 @@ public final class PeerLoad {
             writer.check();
         }
         return block;
+    }
+
+    private Writer onlyWriter() throws IOException {
+        if (writers.size() != 1) {
+            throw new IOException("a pipeline needs exactly one open writer: writers=" + writers.size());
+        }
+        return writers.get(0);
     }
 
     private Block lock(final long durationNs) throws Exception {

@@ -23,6 +23,27 @@ final class Writer implements ClosedLoop.Exchange, AutoCloseable {
         }
     }
 
+    /** Measures one pipelined block. A blocking write follows, because not every peer applies pending writes in order. */
+    Block pipeline(final long durationNs, final int window) throws Exception {
+        final Block block = new PipelinedLoop(writes.pipeline(), payload, window).run(durationNs);
+        exchange();
+        check();
+        return block;
+    }
+
+    /** Lets a newer holder open the resource. A pipelined write of this writer must then be refused. */
+    void fencePipeline(final Peer peer) throws Exception {
+        try (PeerClient newer = peer.connect();
+                FencedWrites taken = newer.open(resource, TOKEN + 1)) {
+            FenceProof.accepted(taken, payload);
+            final Pipeline pipeline = writes.pipeline();
+            pipeline.send(payload.next());
+            if (pipeline.receive()) {
+                throw new WrongReplyException("a pipelined write under a stale token was accepted");
+            }
+        }
+    }
+
     /** Reads back what was written last. */
     void check() throws Exception {
         payload.check(client.read(resource));

@@ -1,11 +1,14 @@
 package io.fencegate.benchmarks.peers.server;
 
+import io.fencegate.benchmarks.rig.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** One etcd, a cluster of itself, with its defaults: its log is synced before a write is acknowledged. */
-public final class EtcdServer implements PeerServer {
+/** One etcd, or a cluster of three, with its defaults: its log is synced before a write is acknowledged. */
+public final class EtcdServer implements PeerServer, PeerCluster {
     private static final String PROGRAM = "etcd";
 
     private final Programs programs;
@@ -26,17 +29,40 @@ public final class EtcdServer implements PeerServer {
             throw new IllegalArgumentException("etcd syncs each write");
         }
         final int port = ServerProcess.freePort();
-        final String clients = "http://127.0.0.1:" + port;
-        final String nodes = "http://127.0.0.1:" + ServerProcess.freePort();
-        final List<String> command = List.of(
-                programs.find(PROGRAM).toString(),
-                "--name=single",
-                "--data-dir=" + directory.resolve("data"),
-                "--listen-client-urls=" + clients,
-                "--advertise-client-urls=" + clients,
-                "--listen-peer-urls=" + nodes,
-                "--initial-advertise-peer-urls=" + nodes,
-                "--initial-cluster=single=" + nodes);
+        final List<String> command = command(0, directory, port, List.of(ServerProcess.freePort()));
         return ServerProcess.start(command, directory, port, "TERM");
+    }
+
+    @Override
+    public ServerGroup start(final Scratch scratch) throws IOException {
+        return ServerGroup.start(
+                scratch.directory(),
+                2,
+                (member, directory, ports) -> command(
+                        member,
+                        directory,
+                        ports.get(member),
+                        ports.stream().map(port -> port + 1).toList()),
+                ServerProcess::takesConnections);
+    }
+
+    private List<String> command(
+            final int member, final Path directory, final int port, final List<Integer> peerPorts) {
+        final String cluster = IntStream.range(0, peerPorts.size())
+                .mapToObj(i -> "member" + i + "=" + url(peerPorts.get(i)))
+                .collect(Collectors.joining(","));
+        return List.of(
+                programs.find(PROGRAM).toString(),
+                "--name=member" + member,
+                "--data-dir=" + directory.resolve("data"),
+                "--listen-client-urls=" + url(port),
+                "--advertise-client-urls=" + url(port),
+                "--listen-peer-urls=" + url(peerPorts.get(member)),
+                "--initial-advertise-peer-urls=" + url(peerPorts.get(member)),
+                "--initial-cluster=" + cluster);
+    }
+
+    private static String url(final int port) {
+        return "http://127.0.0.1:" + port;
     }
 }

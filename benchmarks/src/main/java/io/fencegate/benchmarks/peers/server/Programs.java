@@ -1,5 +1,6 @@
 package io.fencegate.benchmarks.peers.server;
 
+import io.fencegate.app.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -86,5 +87,22 @@ public record Programs(List<Path> directories) {
         apart.add(setsid.toString());
         apart.addAll(command);
         return apart;
+    }
+
+    /**
+     * The command of a JVM with this one's class path, and the access to the JDK that Aeron needs.
+     *
+     * @param main its main class
+     * @param args its arguments
+     * @return the command
+     */
+    public static List<String> ownJava(final Class<?> main, final String... args) {
+        final List<String> command = java(System.getProperty("java.class.path"), main.getName(), args);
+        command.addAll(
+                1,
+                ChildProcess.flags().stream()
+                        .filter(flag -> flag.startsWith("--add-opens"))
+                        .toList());
+        return command;
     }
 }

@@ -1,10 +1,12 @@
 package io.fencegate.benchmarks.peers.server;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,7 +107,8 @@ public final class ServerProcess implements AutoCloseable {
                 .waitFor(STOP_DEADLINE_S, TimeUnit.SECONDS);
     }
 
-    private void await(final Predicate<ServerProcess> isReady) throws IOException {
+    /** Waits until it passes a test. */
+    void await(final Predicate<ServerProcess> isReady) throws IOException {
         final long deadlineNs = System.nanoTime() + START_DEADLINE_NS;
         while (!isReady.test(this)) {
             if (!process.isAlive()) {
@@ -119,12 +122,22 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private boolean takesConnections() {
+    boolean takesConnections() {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MS);
             return true;
         } catch (final IOException notYet) {
             return false;
+        }
+    }
+
+    /** Whether it has printed a line that starts with {@code READY}. */
+    boolean hasPrintedReady() {
+        try {
+            return Files.readAllLines(log, StandardCharsets.ISO_8859_1).stream()
+                    .anyMatch(line -> line.startsWith("READY"));
+        } catch (final IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 
@@ -138,7 +151,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private String lastLine() throws IOException {
-        final List<String> lines = Files.readAllLines(log, java.nio.charset.StandardCharsets.ISO_8859_1);
+        final List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
         return lines.isEmpty() ? "nothing" : lines.get(lines.size() - 1);
     }
 

@@ -14,7 +14,6 @@ import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.DeniedException;
-import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.lease.Lease;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +80,7 @@ public final class FencegatePeer implements Peer {
             final Lease lease = client.acquire(resource, TTL, Duration.ZERO);
             final FencedWriter writer = client.open(lease.grant());
             client.release(lease.grant());
-            return new Writes(writer);
+            return new GatewayWrites(writer);
         }
 
         @Override
@@ -97,22 +96,6 @@ public final class FencegatePeer implements Peer {
         @Override
         public void close() {
             client.close();
-        }
-    }
-
-    private record Writes(FencedWriter writer) implements FencedWrites {
-        @Override
-        public boolean write(final byte[] payload) {
-            try {
-                return writer.write(payload).verdict().isSuccess();
-            } catch (final StaleTokenException fenced) {
-                return false;
-            }
-        }
-
-        @Override
-        public void close() {
-            writer.close();
         }
     }
 

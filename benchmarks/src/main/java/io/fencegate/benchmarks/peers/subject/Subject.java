@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * A server and the process of its clients: a peer, or Fencegate with one profile and transport. One thread.
  *
  * @param name in reports
- * @param server its process
+ * @param servers its processes
  * @param load the clients
  */
-public record Subject(String name, ProcessHandle server, LoadProcess load) {
+public record Subject(String name, List<ProcessHandle> servers, LoadProcess load) {
     /**
      * One block, and the CPU time that was used meanwhile.
      *
@@ -26,23 +26,24 @@ public record Subject(String name, ProcessHandle server, LoadProcess load) {
     /**
      * Measures one block.
      *
-     * @param command {@code write} or {@code lock}
+     * @param command {@code write}, {@code pipeline} or {@code lock}
      * @param durationNs how long
-     * @param rate writes a second of each writer; 0 for back to back
+     * @param rate writes a second of each writer; 0 for back to back; for {@code pipeline}, the window
      * @return the sample
      * @throws IOException if the load failed
      */
     public Sample measure(final String command, final long durationNs, final int rate) throws IOException {
-        final List<ProcessHandle> servers =
-                Stream.concat(Stream.of(server), server.descendants()).toList();
+        final List<ProcessHandle> family = servers.stream()
+                .flatMap(server -> Stream.concat(Stream.of(server), server.descendants()))
+                .toList();
         final List<ProcessHandle> clients = List.of(load.handle());
         final long beganNs = System.nanoTime();
-        final long serverNs = cpuNs(servers);
+        final long serverNs = cpuNs(family);
         final long clientNs = cpuNs(clients);
         final Block block = load.block(command, durationNs, rate);
         final double elapsedNs = System.nanoTime() - beganNs;
         return new Sample(
-                block, Math.max(0, cpuNs(servers) - serverNs) / elapsedNs, (cpuNs(clients) - clientNs) / elapsedNs);
+                block, Math.max(0, cpuNs(family) - serverNs) / elapsedNs, (cpuNs(clients) - clientNs) / elapsedNs);
     }
 
     private static long cpuNs(final List<ProcessHandle> processes) {

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,17 @@ class PeerLoadTest {
         final List<String> answers = answers(new FakePeer(false), "prove", "open 1 64", "write 5", "fence");
         assertTrue(answers.get(0).startsWith("wrong a write under a stale token was accepted"), answers.get(0));
         assertTrue(answers.get(3).startsWith("wrong a write under a stale token was accepted"), answers.get(3));
+    }
+
+    @Test
+    void aPipelineMustFenceToo() throws Exception {
+        final String[] commands = {"open 1 64", "pipeline 5 8", "fence-pipeline"};
+        final List<String> fenced = answers(new FakePeer(true), commands);
+        assertTrue(Block.ofWords(fenced.get(1).substring("ok ".length())).exchanges() >= 8, fenced.get(1));
+        assertEquals("ok", fenced.get(2));
+        assertEquals(
+                "wrong a pipelined write under a stale token was accepted",
+                answers(new FakePeer(false), commands).get(2));
     }
 
     private static List<String> answers(final Peer peer, final String... commands) throws Exception {
@@ -67,6 +79,11 @@ class PeerLoadTest {
                     }
                     values.put(resource, payload.clone());
                     return true;
+                }
+
+                @Override
+                public Pipeline pipeline() {
+                    return new FuturePipeline(payload -> CompletableFuture.completedFuture(write(payload)));
                 }
 
                 @Override

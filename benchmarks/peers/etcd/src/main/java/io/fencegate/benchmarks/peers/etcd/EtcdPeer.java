@@ -5,15 +5,18 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.kv.TxnResponse;
+import io.etcd.jetcd.maintenance.StatusResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.PutOption;
 import io.fencegate.benchmarks.peers.load.FencedWrites;
+import io.fencegate.benchmarks.peers.load.FuturePipeline;
 import io.fencegate.benchmarks.peers.load.Peer;
 import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
+import io.fencegate.benchmarks.peers.load.Pipeline;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,22 +29,24 @@ import java.util.concurrent.TimeUnit;
  */
 public final class EtcdPeer implements Peer {
     private static final long ANSWER_DEADLINE_S = 30;
+    private static final int LEADER_ATTEMPTS = 300;
+    private static final long LEADER_PAUSE_MS = 100;
     private static final int DIGITS = 19;
 
     private final String endpoint;
 
-    private EtcdPeer(final int port) {
-        endpoint = "http://127.0.0.1:" + port;
+    private EtcdPeer(final String ports) throws Exception {
+        endpoint = leaderOf(ports.split(","));
     }
 
     /**
      * Serves as the load of an etcd.
      *
-     * @param args the server's port on this machine
+     * @param args the members' client ports on this machine, separated by commas
      * @throws Exception if it fails
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new EtcdPeer(Integer.parseInt(args[0])));
+        PeerLoad.serveProcess(new EtcdPeer(args[0]));
         // Threads of the library's may live on.
         System.exit(0);
     }
@@ -61,6 +66,22 @@ public final class EtcdPeer implements Peer {
     @Override
     public void close() {
         // Each connection is closed by its client.
+    }
+
+    /** Clients connect to the leader, which saves them a hop. */
+    private static String leaderOf(final String[] ports) throws Exception {
+        for (int attempt = 0; attempt < LEADER_ATTEMPTS; attempt++) {
+            final String member = "http://127.0.0.1:" + ports[attempt % ports.length];
+            try (Client client = Client.builder().endpoints(member).build()) {
+                final StatusResponse status =
+                        await(client.getMaintenanceClient().statusMember(member));
+                if (status.getLeader() == status.getHeader().getMemberId()) {
+                    return member;
+                }
+            }
+            Thread.sleep(LEADER_PAUSE_MS);
+        }
+        throw new IllegalStateException("etcd has no leader: ports=" + String.join(",", ports));
     }
 
     static <T> T await(final CompletableFuture<T> answer) throws Exception {
@@ -119,11 +140,20 @@ public final class EtcdPeer implements Peer {
     private record Writes(KV kv, String resource, Cmp isHolder) implements FencedWrites {
         @Override
         public boolean write(final byte[] payload) throws Exception {
-            return await(kv.txn()
-                            .If(isHolder)
-                            .Then(Op.put(bytes(resource), ByteSequence.from(payload), PutOption.DEFAULT))
-                            .commit())
-                    .isSucceeded();
+            return await(start(payload));
+        }
+
+        @Override
+        public Pipeline pipeline() {
+            return new FuturePipeline(this::start);
+        }
+
+        private CompletableFuture<Boolean> start(final byte[] payload) {
+            return kv.txn()
+                    .If(isHolder)
+                    .Then(Op.put(bytes(resource), ByteSequence.from(payload), PutOption.DEFAULT))
+                    .commit()
+                    .thenApply(TxnResponse::isSucceeded);
         }
 
         @Override

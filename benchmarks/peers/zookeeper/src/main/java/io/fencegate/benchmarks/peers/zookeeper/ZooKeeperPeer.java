@@ -6,13 +6,14 @@ import io.fencegate.benchmarks.peers.load.PeerClient;
 import io.fencegate.benchmarks.peers.load.PeerLoad;
 import io.fencegate.benchmarks.peers.load.PeerLock;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorTransactionResult;
 import org.apache.curator.retry.RetryNTimes;
-import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.data.Stat;
 
@@ -24,22 +25,42 @@ import org.apache.zookeeper.data.Stat;
 public final class ZooKeeperPeer implements Peer {
     private static final int SESSION_MS = 60_000;
     private static final int CONNECT_MS = 20_000;
+    private static final int LEADER_ATTEMPTS = 600;
+    private static final long LEADER_PAUSE_MS = 100;
     private static final int FOUR_LETTERS_MS = 5_000;
 
     private final int port;
 
-    private ZooKeeperPeer(final int port) {
-        this.port = port;
+    private ZooKeeperPeer(final String ports) throws Exception {
+        final int[] members =
+                Arrays.stream(ports.split(",")).mapToInt(Integer::parseInt).toArray();
+        port = members.length == 1 ? members[0] : leaderOf(members);
+    }
+
+    /** Clients connect to the leader, which saves them a hop. */
+    private static int leaderOf(final int[] ports) throws Exception {
+        for (int attempt = 0; attempt < LEADER_ATTEMPTS; attempt++) {
+            final int member = ports[attempt % ports.length];
+            if (status(member).contains("Mode: leader")) {
+                return member;
+            }
+            Thread.sleep(LEADER_PAUSE_MS);
+        }
+        throw new IllegalStateException("ZooKeeper has no leader: ports=" + Arrays.toString(ports));
+    }
+
+    private static String status(final int port) throws Exception {
+        return FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr", false, FOUR_LETTERS_MS);
     }
 
     /**
      * Serves as the load of a ZooKeeper.
      *
-     * @param args the server's port on this machine
+     * @param args the members' client ports on this machine, separated by commas
      * @throws Exception if it fails
      */
     public static void main(final String[] args) throws Exception {
-        PeerLoad.serveProcess(new ZooKeeperPeer(Integer.parseInt(args[0])));
+        PeerLoad.serveProcess(new ZooKeeperPeer(args[0]));
         // Threads of the library's may live on.
         System.exit(0);
     }
@@ -48,8 +69,7 @@ public final class ZooKeeperPeer implements Peer {
     public String version() throws Exception {
         // The port is open a moment before the server serves.
         connect().close();
-        final String status = FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr", false, FOUR_LETTERS_MS);
-        return status.replaceFirst("(?s).*version: ([^,-]*).*", "$1");
+        return status(port).replaceFirst("(?s).*version: ([^,-]*).*", "$1");
     }
 
     @Override
@@ -82,7 +102,7 @@ public final class ZooKeeperPeer implements Peer {
                         .forOperations(
                                 curator.transactionOp().create().forPath(value, new byte[0]),
                                 curator.transactionOp().create().forPath(fence, mine));
-                return new Writes(curator, value, 0);
+                return new ZooKeeperWrites(curator, value, 0, Op.check(fence, 0));
             }
             final String held =
                     new String(curator.getData().storingStatIn(before).forPath(fence), StandardCharsets.US_ASCII);
@@ -103,7 +123,11 @@ public final class ZooKeeperPeer implements Peer {
                                     .setData()
                                     .withVersion(last.getVersion())
                                     .forPath(value, kept));
-            return new Writes(curator, value, opened.get(1).getResultStat().getVersion());
+            return new ZooKeeperWrites(
+                    curator,
+                    value,
+                    opened.get(1).getResultStat().getVersion(),
+                    Op.check(fence, opened.get(0).getResultStat().getVersion()));
         }
 
         @Override
@@ -119,36 +143,6 @@ public final class ZooKeeperPeer implements Peer {
         @Override
         public void close() {
             curator.close();
-        }
-    }
-
-    private static final class Writes implements FencedWrites {
-        private final CuratorFramework curator;
-        private final String path;
-        private int version;
-
-        Writes(final CuratorFramework curator, final String path, final int version) {
-            this.curator = curator;
-            this.path = path;
-            this.version = version;
-        }
-
-        @Override
-        public boolean write(final byte[] payload) throws Exception {
-            try {
-                version = curator.setData()
-                        .withVersion(version)
-                        .forPath(path, payload)
-                        .getVersion();
-                return true;
-            } catch (final KeeperException.BadVersionException fenced) {
-                return false;
-            }
-        }
-
-        @Override
-        public void close() {
-            // Nothing is held but the connection.
         }
     }
 }

@@ -1,0 +1,80 @@
+package io.fencegate.benchmarks.peers;
+
+import io.fencegate.benchmarks.peers.subject.Subject;
+import io.fencegate.benchmarks.peers.subject.Subject.Sample;
+import io.fencegate.benchmarks.rig.Run;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Measures one running cluster in turns with a replicated gateway. One thread.
+ *
+ * @param run of the rig
+ * @param size how much is measured
+ * @param system the cluster
+ * @param peer its members and clients
+ * @param ours the gateway's members and clients
+ */
+record ReplicatedRun(Run run, PeersSize size, ReplicatedSystem system, Subject peer, Subject ours) {
+    /** Four new JVMs on each side need longer to compile their code than a change of workload does. */
+    private static final int FIRST_WARMUP_FACTOR = 4;
+
+    /** Returns one line for each workload. Pipelines come first, because they warm up faster. */
+    List<PeerLine> measure(final List<Integer> windows) throws Exception {
+        final List<PeerLine> lines = new ArrayList<>();
+        callFenced("prove");
+        if (!system.isBaseline()) {
+            callBoth("open 1 " + size.length());
+            for (final int window : windows) {
+                add(new Workload(false, DurabilityClass.SYNCED, 1, 0, window), lines);
+            }
+            callFenced("fence-pipeline");
+        }
+        for (final int writers : size.writers()) {
+            callBoth("open " + writers + " " + size.length());
+            for (final int rate : size.rates()) {
+                add(new Workload(false, DurabilityClass.SYNCED, writers, rate), lines);
+            }
+            callFenced("fence");
+        }
+        return lines;
+    }
+
+    private void callBoth(final String command) throws IOException {
+        ours.load().call(command);
+        peer.load().call(command);
+    }
+
+    private void callFenced(final String command) throws IOException {
+        ours.load().call(command);
+        if (!system.isBaseline()) {
+            peer.load().call(command);
+        }
+    }
+
+    private void add(final Workload workload, final List<PeerLine> lines) throws Exception {
+        run.tell(system.title() + ", " + workload);
+        final int warmups = size.warmups() * (lines.isEmpty() ? FIRST_WARMUP_FACTOR : 1);
+        final List<List<Sample>> samples = new Rounds(warmups, size.rounds(), size.blockNs(), run::isStopped)
+                .run(List.of(turn(peer, workload), turn(ours, workload)));
+        final PeerLine.Series ofPeer = new PeerLine.Series(peer.name(), samples.get(0));
+        final PeerLine.Series ofOurs = new PeerLine.Series(ours.name(), samples.get(1));
+        ofPeer.keep(run.results(), system.name(), workload);
+        ofOurs.keep(run.results(), system.name(), workload);
+        lines.add(new PeerLine(
+                peer.load().call("version"),
+                system.operation(),
+                system.unlike(),
+                workload,
+                ofPeer,
+                List.of(ofOurs),
+                size.rounds()));
+    }
+
+    private static Rounds.Turn turn(final Subject subject, final Workload workload) {
+        return workload.isPipelined()
+                ? durationNs -> subject.measure("pipeline", durationNs, workload.window())
+                : durationNs -> subject.measure("write", durationNs, workload.rate());
+    }
+}

@@ -1,0 +1,111 @@
+package io.fencegate.benchmarks.peers.server;
+
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.replica.MemberConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+
+/** The members of a cluster, one process each, on the loopback interface. One thread. */
+public final class ServerGroup implements AutoCloseable {
+    /** The size of every cluster. */
+    public static final int MEMBERS = 3;
+
+    private final List<ServerProcess> processes = new ArrayList<>();
+    private final List<Integer> ports = new ArrayList<>();
+
+    /** The command line of a member. */
+    @FunctionalInterface
+    interface Command {
+        List<String> of(int member, Path directory, List<Integer> firstPorts);
+    }
+
+    private ServerGroup() {}
+
+    /** Starts all members before it waits for any, because none is ready alone. */
+    static ServerGroup start(
+            final Path parent, final int portsEach, final Command command, final Predicate<ServerProcess> isReady)
+            throws IOException {
+        final ServerGroup group = new ServerGroup();
+        try {
+            while (group.ports.size() < MEMBERS) {
+                final int first = PortFinder.inARow("localhost", portsEach);
+                if (IntStream.range(first, first + portsEach).allMatch(ServerGroup::isFreeForTcp)) {
+                    group.ports.add(first);
+                }
+            }
+            for (int member = 0; member < MEMBERS; member++) {
+                final Path directory = Files.createDirectories(parent.resolve("member" + member))
+                        .toAbsolutePath();
+                group.processes.add(ServerProcess.start(
+                        command.of(member, directory, group.ports),
+                        directory,
+                        group.ports.get(member),
+                        "TERM",
+                        started -> true));
+            }
+            for (final ServerProcess process : group.processes) {
+                process.await(isReady);
+            }
+            return group;
+        } catch (final IOException | RuntimeException ex) {
+            group.close();
+            throw ex;
+        }
+    }
+
+    /** Joins ports with commas. */
+    static String join(final List<Integer> ports) {
+        return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Lays out gateway members.
+     *
+     * @param ports as from {@link #ports()}
+     * @return their addresses
+     */
+    public static List<MemberAddress> addresses(final String ports) {
+        return Stream.of(ports.split(","))
+                .map(port -> MemberConfig.address("localhost", Integer.parseInt(port)))
+                .toList();
+    }
+
+    private static boolean isFreeForTcp(final int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (final IOException taken) {
+            return false;
+        }
+    }
+
+    /** {@return each member's first port, which is for clients, separated by commas} */
+    public String ports() {
+        return join(ports);
+    }
+
+    /** {@return the processes, for their CPU time} */
+    public List<ProcessHandle> handles() {
+        return processes.stream().map(ServerProcess::handle).toList();
+    }
+
+    /** {@return whether every member still runs} */
+    public boolean isAlive() {
+        return processes.stream().allMatch(ServerProcess::isAlive);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(processes);
+    }
+}
