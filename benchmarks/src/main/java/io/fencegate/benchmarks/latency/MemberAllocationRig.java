@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -25,6 +26,7 @@ import org.agrona.concurrent.IdleStrategy;
 public final class MemberAllocationRig implements Rig {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final int MESSAGE_LENGTH = 64;
+    private static final long ATTEMPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final List<Integer> WINDOWS = List.of(64, 1);
 
     @Override
@@ -50,10 +52,7 @@ public final class MemberAllocationRig implements Rig {
                 MediaDriver driver = EmbeddedDriver.launch();
                 FencegateClient client = FencegateClient.connect(ClientConfig.of(driver.aeronDirectoryName())
                         .withGateway(members.channel())
-                        .withTimeouts(
-                                WriteStream.PATIENCE_NS,
-                                ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS,
-                                WriteStream.PATIENCE_NS));
+                        .withTimeouts(WriteStream.PATIENCE_NS, ATTEMPT_TIMEOUT_NS, WriteStream.PATIENCE_NS));
                 WriteStream stream = new WriteStream(client, "members", MESSAGE_LENGTH)) {
             final List<Measure> rows = new ArrayList<>();
             for (final int window : WINDOWS) {

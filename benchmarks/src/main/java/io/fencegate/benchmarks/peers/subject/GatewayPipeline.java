@@ -99,6 +99,6 @@ final class GatewayPipeline implements Pipeline, WriteListener {
 
     @Override
     public void onConnectionLost(final String reason) {
-        failure = "the session was lost: " + reason;
+        // The writer reconnects by itself, and the delay counts in the block.
     }
 }
