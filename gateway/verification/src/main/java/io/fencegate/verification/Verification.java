@@ -7,6 +7,7 @@ import io.fencegate.verification.diskfull.DiskfullCommand;
 import io.fencegate.verification.flips.FlipsCommand;
 import io.fencegate.verification.floods.FloodsCommand;
 import io.fencegate.verification.kills.KillsCommand;
+import io.fencegate.verification.network.NetworkCommand;
 import io.fencegate.verification.powercut.PowercutCommand;
 import io.fencegate.verification.resilience.ResilienceCommand;
 import io.fencegate.verification.simulator.seeds.VerifyCommand;
@@ -45,6 +46,7 @@ public final class Verification extends Program {
                                         .addSubcommand(new FlipsCommand(terminal))
                                         .addSubcommand(new FloodsCommand(terminal))
                                         .addSubcommand(new KillsCommand(terminal))
+                                        .addSubcommand(new NetworkCommand(terminal))
                                         .addSubcommand(new PowercutCommand(terminal))
                                         .addSubcommand(new ResilienceCommand(terminal)))
                         .addSubcommand(new VerifyCommand(terminal)),

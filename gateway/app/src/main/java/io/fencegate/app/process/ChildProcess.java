@@ -77,6 +77,18 @@ public final class ChildProcess implements AutoCloseable {
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.addAll(main);
+        return startCommand(name, directory, command);
+    }
+
+    /**
+     * Starts any program.
+     *
+     * @param name the name of the process and of its log
+     * @param directory the directory for the log
+     * @param command the program and its arguments
+     * @return the process, which may not be ready yet
+     */
+    public static ChildProcess startCommand(final String name, final Path directory, final List<String> command) {
         try {
             final Path log = Files.createDirectories(directory).resolve(name + ".log");
             final Process process = new ProcessBuilder(command)
@@ -175,6 +187,15 @@ public final class ChildProcess implements AutoCloseable {
      */
     public boolean isAlive() {
         return process.isAlive();
+    }
+
+    /**
+     * Returns the exit code of a process that has ended.
+     *
+     * @return the exit code
+     */
+    public int exitCode() {
+        return process.exitValue();
     }
 
     /**

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
-/** Waits for a condition, for at most a minute. Thread-safe. */
+/** Waits for a condition, by default for at most a minute. Thread-safe. */
 public final class Await {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -21,7 +21,12 @@ public final class Await {
      * @throws CommandException VIOLATION on timeout
      */
     public static void until(final String what, final BooleanSupplier condition) {
-        await(() -> 0, condition, what, POLL_NS, ExitCode.VIOLATION);
+        until(what, LIMIT_NS, condition);
+    }
+
+    /** Like {@link #until(String, BooleanSupplier)}, with another time limit. */
+    public static void until(final String what, final long limitNs, final BooleanSupplier condition) {
+        await(() -> 0, condition, what, POLL_NS, limitNs, ExitCode.VIOLATION);
     }
 
     /**
@@ -30,7 +35,7 @@ public final class Await {
      * @return the time taken, in nanoseconds
      */
     public static long working(final IntSupplier work, final BooleanSupplier condition, final String what) {
-        return await(work, condition, what, IDLE_NS, ExitCode.VIOLATION);
+        return await(work, condition, what, IDLE_NS, LIMIT_NS, ExitCode.VIOLATION);
     }
 
     /**
@@ -39,7 +44,7 @@ public final class Await {
      * @throws CommandException USAGE on timeout
      */
     public static void system(final BooleanSupplier condition, final String what) {
-        await(() -> 0, condition, what, 4 * POLL_NS, ExitCode.USAGE);
+        await(() -> 0, condition, what, 4 * POLL_NS, LIMIT_NS, ExitCode.USAGE);
     }
 
     /** Sleeps briefly if a duty cycle did no work. */
@@ -54,16 +59,17 @@ public final class Await {
             final BooleanSupplier condition,
             final String what,
             final long idleNs,
+            final long limitNs,
             final ExitCode onTimeout) {
         final long fromNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (work.getAsInt() == 0) {
                 LockSupport.parkNanos(idleNs);
             }
-            if (System.nanoTime() - fromNs > LIMIT_NS) {
+            if (System.nanoTime() - fromNs > limitNs) {
                 throw new CommandException(
                         onTimeout,
-                        "timed out after " + TimeUnit.NANOSECONDS.toSeconds(LIMIT_NS) + " s waiting for: " + what);
+                        "timed out after " + TimeUnit.NANOSECONDS.toSeconds(limitNs) + " s waiting for: " + what);
             }
         }
         return System.nanoTime() - fromNs;

@@ -51,9 +51,28 @@ public final class MountNamespace {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE, "SKIPPED: cannot mount file systems on this machine: " + obstacle);
         }
+        return run(terminal, spec, List.of(), List.of());
+    }
+
+    /**
+     * Runs a command again, with {@code --inside}, and in further namespaces.
+     *
+     * @param terminal receives its output
+     * @param spec the parsed command
+     * @param unshareOptions further options of {@code unshare}
+     * @param jvmFlags flags that override those of this JVM
+     * @return its exit code
+     */
+    public static int run(
+            final Terminal terminal,
+            final CommandSpec spec,
+            final List<String> unshareOptions,
+            final List<String> jvmFlags) {
         final List<String> command = new ArrayList<>(UNSHARE);
+        command.addAll(unshareOptions);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ChildProcess.flags());
+        command.addAll(jvmFlags);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), NamespaceMain.class.getName()));
         command.add(spec.userObject().getClass().getName());
         final List<String> args = spec.commandLine().getParseResult().originalArgs();

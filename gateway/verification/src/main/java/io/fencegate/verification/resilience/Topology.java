@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
 
 /**
  * A deployed system in small, each part a process of its own that can be stopped, killed and started again:
@@ -149,7 +150,8 @@ final class Topology implements AutoCloseable {
 
     /** kill -9 of a node. @param node number of it */
     void killNode(final int node) {
-        nodes.kill(node);
+        nodes.member(node).kill();
+        IoUtil.delete(nodeAeron(node).toFile(), true);
     }
 
     /** The node that leads, once there is one. @return its number */

@@ -17,7 +17,7 @@ import java.util.Map;
 public final class JournalComparison {
     private static final int POLL_LIMIT = 4_096;
 
-    private final Payload payload = new Payload();
+    private final Map<Long, Integer> indexByToken = new HashMap<>();
     private final Map<Integer, String> names = new HashMap<>();
     private final Map<String, Long> fences = new HashMap<>();
     private final List<WriteLedger> ledgers;
@@ -34,6 +34,9 @@ public final class JournalComparison {
         this.ledgers = ledgers;
         this.writesSurvive = writesSurvive;
         sequences = new long[ledgers.size()];
+        for (int i = 0; i < sequences.length; i++) {
+            indexByToken.put(ledgers.get(i).grant().token(), i);
+        }
     }
 
     /**
@@ -47,6 +50,11 @@ public final class JournalComparison {
      */
     public static ComparisonResult of(final Path journal, final Workload workload, final boolean writesSurvive) {
         return new JournalComparison(workload.ledgers(), writesSurvive).read(journal);
+    }
+
+    /** Compares the journal of a stopped gateway with ledgers whose acknowledged writes must all have survived. */
+    public static ComparisonResult of(final Path journal, final List<WriteLedger> ledgers) {
+        return new JournalComparison(ledgers, true).read(journal);
     }
 
     private ComparisonResult read(final Path journal) {
@@ -91,8 +99,8 @@ public final class JournalComparison {
     }
 
     private void onWrite(final RecordView record) {
-        final int index = (int) Token.serial(record.token()) - 1;
-        final WriteLedger ledger = index < ledgers.size() ? ledgers.get(index) : null;
+        final int index = indexByToken.getOrDefault(record.token(), -1);
+        final WriteLedger ledger = index >= 0 ? ledgers.get(index) : null;
         if (ledger == null || !ledger.grant().resource().equals(names.get(record.handle()))) {
             altered++;
             violation("a write that nobody offered: " + describe(record));
@@ -117,7 +125,7 @@ public final class JournalComparison {
         if (word == WriteLedger.REFUSED) {
             return "a write that was told refused";
         }
-        if (payload.numberOf(record.bytes(), record.token()) != ledger.number(record.sequence())) {
+        if (ledger.payload().numberOf(record.bytes(), record.token()) != ledger.number(record.sequence())) {
             return "not the bytes that were sent";
         }
         // A duplicate of an older record is acknowledged without a position.

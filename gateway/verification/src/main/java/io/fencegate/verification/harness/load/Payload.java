@@ -7,17 +7,24 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Generates payloads from a token and a number, so that each can be recognised in a journal. Most are short, and a few
  * span several pages. Not thread-safe.
  */
-final class Payload {
+public final class Payload {
     private static final int HEAD_LENGTH = 2 * Long.BYTES;
     private static final int LENGTH_SPREAD = 240;
     private static final int LENGTH_LONG = 20_000;
     private static final int LONG_EVERY = 1_000;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[HEAD_LENGTH + LENGTH_LONG]);
+    private final UnsafeBuffer buffer;
+    private final int padding;
+
+    /** Creates a generator whose payloads are each longer by {@code padding} bytes. */
+    public Payload(final int padding) {
+        this.padding = padding;
+        buffer = new UnsafeBuffer(new byte[HEAD_LENGTH + LENGTH_LONG + padding]);
+    }
 
     /** Makes the payload of a number. @param token of its writer @param number from 1 @return its length in bytes */
     int fill(final long token, final long number) {
-        final int length = lengthOf(token, number);
+        final int length = lengthOf(token, number) + padding;
         buffer.putLong(0, number);
         buffer.putLong(Long.BYTES, token);
         long chance = mix(token, number);

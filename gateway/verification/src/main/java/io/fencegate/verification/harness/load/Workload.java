@@ -32,7 +32,7 @@ public final class Workload implements AutoCloseable {
 
     private final List<FencegateClient> holders = new ArrayList<>();
     private final List<WriteLedger> ledgers = new ArrayList<>();
-    private final Payload payload = new Payload();
+    private final Payload payload = new Payload(0);
     private final int[] turns;
     private final Sealer sealer;
     private long serial;
@@ -74,7 +74,7 @@ public final class Workload implements AutoCloseable {
         final long token = Token.of(1, serial);
         final long seal = sealer.seal(token, holder.clientId(), bytes, 0, bytes.capacity());
         final Grant grant = new Grant(name, token, holder.clientId(), TTL_MS, seal);
-        ledgers.add(new WriteLedger(payload, grant, holder.openAsync(grant)));
+        ledgers.add(new WriteLedger(payload, grant, holder.openAsync(grant), WriteObserver.NONE));
     }
 
     static String nameOf(final int resource) {

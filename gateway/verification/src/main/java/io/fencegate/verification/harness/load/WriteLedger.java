@@ -1,7 +1,12 @@
 package io.fencegate.verification.harness.load;
 
 import io.fencegate.client.FencedWriter;
+import io.fencegate.client.Receipt;
 import io.fencegate.client.WriteListener;
+import io.fencegate.client.error.FencedException;
+import io.fencegate.client.error.InDoubtException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.core.grant.Grant;
@@ -11,7 +16,7 @@ import org.agrona.collections.LongArrayList;
 /**
  * Writes under one grant, and records the outcome of each write for {@link JournalComparison}. Not thread-safe.
  */
-final class WriteLedger implements WriteListener {
+public final class WriteLedger implements WriteListener {
     /** The last word of a sequence that was told refused: it must not stand in the journal. */
     static final long REFUSED = -1;
 
@@ -25,6 +30,7 @@ final class WriteLedger implements WriteListener {
     private final Payload payload;
     private final Grant grant;
     private final FencedWriter writer;
+    private final WriteObserver observer;
     private final LongArrayList numbers = new LongArrayList();
     private final LongArrayList words = new LongArrayList();
     private long numberLast;
@@ -33,38 +39,76 @@ final class WriteLedger implements WriteListener {
     private long refusedFull;
     private boolean isOpened;
     private boolean isOver;
+    private boolean isFenced;
     private String wrong;
 
-    WriteLedger(final Payload payload, final Grant grant, final FencedWriter writer) {
+    /** Creates an empty ledger for a writer that is opening. */
+    public WriteLedger(
+            final Payload payload, final Grant grant, final FencedWriter writer, final WriteObserver observer) {
+        this.observer = observer;
         this.payload = payload;
         this.grant = grant;
         this.writer = writer;
     }
 
     /** Offers as much as there is room for. @param limit of offers @return how many were taken */
-    int offer(final int limit) {
+    public int offer(final int limit) {
         if (isOver) {
             return 0;
         }
         for (int count = 0; count < limit; count++) {
             final int length = payload.fill(grant.token(), numberLast + 1);
+            final long calledNs = System.nanoTime();
             final long sequence = writer.offer(payload.buffer(), 0, length);
             if (sequence < 0) {
                 return count;
             }
-            numberLast++;
-            while (numbers.size() < sequence) {
-                numbers.addLong(0);
-                words.addLong(IN_DOUBT);
-            }
-            numbers.setLong((int) sequence - 1, numberLast);
-            words.setLong((int) sequence - 1, IN_DOUBT);
+            onCalled(calledNs, sequence, length);
         }
         return limit;
     }
 
+    /** Makes one blocking write. If it fails, the writer is closed. */
+    public void write() {
+        final long sequence = writer.sequenceAcknowledged() + 1;
+        final int length = payload.fill(grant.token(), numberLast + 1);
+        onCalled(System.nanoTime(), sequence, length);
+        try {
+            final Receipt receipt = writer.write(payload.buffer(), 0, length);
+            onAccepted(receipt.sequence(), receipt.verdict(), receipt.generation(), receipt.position());
+            return;
+        } catch (final FencedException fenced) {
+            isFenced = true;
+            onRefused(sequence, fenced.verdict(), fenced.fenceToken(), fenced.fenceClientId(), 0);
+        } catch (final RefusedException refused) {
+            onRefused(sequence, refused.verdict(), 0, 0, 0);
+        } catch (final InDoubtException unknown) {
+            onInDoubt(sequence, unknown.verdict(), unknown.fenceToken(), unknown.fenceClientId());
+        } catch (final NotReachableException unanswered) {
+            onTimedOut(sequence);
+        }
+        close();
+    }
+
+    /** Closes the writer. Writes without an outcome stay in doubt. */
+    public void close() {
+        isOver = true;
+        writer.close();
+    }
+
+    private void onCalled(final long calledNs, final long sequence, final int length) {
+        numberLast++;
+        while (numbers.size() < sequence) {
+            numbers.addLong(0);
+            words.addLong(IN_DOUBT);
+        }
+        numbers.setLong((int) sequence - 1, numberLast);
+        words.setLong((int) sequence - 1, IN_DOUBT);
+        observer.onCalled(calledNs, sequence, payload.buffer(), length);
+    }
+
     /** Hears what there is to be told. @return work done */
-    int poll() {
+    public int poll() {
         if (isOver) {
             return 0;
         }
@@ -78,6 +122,7 @@ final class WriteLedger implements WriteListener {
 
     @Override
     public void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {
+        observer.onAccepted(sequence, verdict, generation, position);
         acknowledged++;
         words.setLong((int) sequence - 1, generation << POSITION_BITS | position);
     }
@@ -89,42 +134,61 @@ final class WriteLedger implements WriteListener {
             final long fenceToken,
             final long fenceClientId,
             final long sequenceExpected) {
+        observer.onRefused(sequence, verdict, fenceToken, fenceClientId, sequenceExpected);
         refusedFull += verdict == Verdict.STORAGE_FULL ? 1 : 0;
         words.setLong((int) sequence - 1, REFUSED);
     }
 
     @Override
     public void onInDoubt(final long sequence, final Verdict verdict, final long fenceToken, final long fenceClientId) {
+        observer.onInDoubt(sequence, verdict, fenceToken, fenceClientId);
         inDoubt++;
     }
 
     @Override
     public void onTimedOut(final long sequence) {
+        observer.onTimedOut(sequence);
         inDoubt++;
     }
 
     @Override
     public void onOpened(final Opened opened) {
+        observer.onOpened(opened);
         isOpened = true;
+    }
+
+    @Override
+    public void onResumed(final Opened opened) {
+        observer.onResumed(opened);
     }
 
     @Override
     public void onStopped(final StopReason reason) {
         isOver = true;
-        if (reason != StopReason.FENCED) {
+        isFenced = reason == StopReason.FENCED;
+        if (!isFenced) {
             wrong = "the client library stopped a writer: reason=" + reason + " grant=" + grant + " cause="
                     + writer.stopCause();
         }
     }
 
     /** Whether its open was answered, and all that it offered. */
-    boolean isSettled() {
+    public boolean isSettled() {
         return isOver || isOpened && writer.pending() == 0;
     }
 
     /** Whether an answer told that its fence was raised. */
-    boolean isOpened() {
+    public boolean isOpened() {
         return isOpened;
+    }
+
+    /** Returns whether the writer stopped because a newer token was opened. */
+    public boolean isFenced() {
+        return isFenced;
+    }
+
+    Payload payload() {
+        return payload;
     }
 
     Grant grant() {
@@ -149,12 +213,12 @@ final class WriteLedger implements WriteListener {
     }
 
     /** Whether its writer has stopped. */
-    boolean isOver() {
+    public boolean isOver() {
         return isOver;
     }
 
     /** What the client library reported that must not happen. @return null if nothing */
-    String wrong() {
+    public String wrong() {
         return wrong;
     }
 

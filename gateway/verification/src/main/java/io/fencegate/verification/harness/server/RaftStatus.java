@@ -1,50 +1,73 @@
 package io.fencegate.verification.harness.server;
 
+import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
-import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
-import java.io.File;
+import io.fencegate.cluster.maintenance.MaintenanceCounters;
+import java.io.IOException;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Looks at the role of a sequencer's node from outside: in the counters of its media driver.
+ * A cluster member's state, read from the counters of its media driver.
  *
- * <p>Any thread.
+ * @param leads whether it considers itself the leader
+ * @param isElecting whether it is in an election, or not running
+ * @param commitPosition its commit position
+ * @param logStart the position below which it has purged its log
  */
-final class RaftStatus {
-    private RaftStatus() {}
+public record RaftStatus(boolean leads, boolean isElecting, long commitPosition, long logStart) {
+    /** The status of a member whose counters cannot be read. */
+    static final RaftStatus UNKNOWN = new RaftStatus(false, true, 0, 0);
 
-    /** Whether a node, whose process is alive, leads. @param aeronDirectory of the node @return false if it cannot be read */
-    static boolean leads(final Path aeronDirectory) {
-        final File file = aeronDirectory.resolve(CncFileDescriptor.CNC_FILE).toFile();
-        if (!file.exists() || file.length() < CncFileDescriptor.META_DATA_LENGTH) {
-            return false;
+    /** Reads the counters of a process. Those that an earlier process left behind are ignored. */
+    static RaftStatus read(final Path aeronDirectory, final long pid) {
+        final MappedByteBuffer cnc;
+        try (FileChannel file = FileChannel.open(aeronDirectory.resolve(CncFileDescriptor.CNC_FILE))) {
+            cnc = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
+        } catch (final IOException notStarted) {
+            return UNKNOWN;
         }
-        final MappedByteBuffer cnc = IoUtil.mapExistingFile(file, "cnc");
         try {
-            final var metaData = CncFileDescriptor.createMetaDataBuffer(cnc);
-            if (metaData.getIntVolatile(CncFileDescriptor.cncVersionOffset(0)) == 0) {
-                return false;
+            if (cnc.capacity() < CncFileDescriptor.META_DATA_LENGTH) {
+                return UNKNOWN;
             }
-            final CountersReader counters = new CountersReader(
+            final UnsafeBuffer metaData = CncFileDescriptor.createMetaDataBuffer(cnc);
+            if (metaData.getIntVolatile(CncFileDescriptor.cncVersionOffset(0)) == 0
+                    || CncFileDescriptor.pid(metaData) != pid
+                    || !CncFileDescriptor.isCncFileLengthSufficient(metaData, cnc.capacity())) {
+                return UNKNOWN;
+            }
+            return of(new CountersReader(
                     CncFileDescriptor.createCountersMetaDataBuffer(cnc, metaData),
-                    CncFileDescriptor.createCountersValuesBuffer(cnc, metaData));
-            return roleOf(counters) == Cluster.Role.LEADER.code();
+                    CncFileDescriptor.createCountersValuesBuffer(cnc, metaData)));
         } finally {
             IoUtil.unmap(cnc);
         }
     }
 
-    private static long roleOf(final CountersReader counters) {
-        final long[] role = {-1};
-        counters.forEach((counterId, typeId, keyBuffer, label) -> {
-            if (typeId == ConsensusModule.Configuration.CLUSTER_NODE_ROLE_TYPE_ID) {
-                role[0] = counters.getCounterValue(counterId);
+    private static RaftStatus of(final CountersReader counters) {
+        return new RaftStatus(
+                value(counters, AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID) == Cluster.Role.LEADER.code(),
+                value(counters, AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID) != ElectionState.CLOSED.code(),
+                value(counters, AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID),
+                value(counters, MaintenanceCounters.LOG_START_TYPE_ID));
+    }
+
+    private static long value(final CountersReader counters, final int typeId) {
+        for (int id = 0;
+                id <= counters.maxCounterId() && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
+                id++) {
+            if (counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED
+                    && counters.getCounterTypeId(id) == typeId) {
+                return counters.getCounterValue(id);
             }
-        });
-        return role[0];
+        }
+        return -1;
     }
 }

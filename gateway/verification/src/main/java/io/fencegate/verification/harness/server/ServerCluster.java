@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.agrona.IoUtil;
 
 /** The members of one Raft cluster, each a process. Not thread-safe. */
 public final class ServerCluster {
@@ -40,25 +39,32 @@ public final class ServerCluster {
         members.forEach(Server::awaitReady);
     }
 
-    /** Kills a member, and removes its counters so that it is not mistaken for the leader. */
-    public void kill(final int index) {
-        member(index).kill();
-        IoUtil.delete(aeronDirectory.apply(index).toFile(), true);
+    /** Returns a member's own view of its state. */
+    public RaftStatus status(final int index) {
+        final Server member = member(index);
+        return member.isAlive()
+                ? RaftStatus.read(aeronDirectory.apply(index), member.process().pid())
+                : RaftStatus.UNKNOWN;
     }
 
     /** Returns whether a member is alive and considers itself the leader. */
     public boolean leads(final int index) {
-        return member(index).isAlive() && RaftStatus.leads(aeronDirectory.apply(index));
+        return status(index).leads();
+    }
+
+    /** Returns the first member that considers itself the leader, or -1. */
+    public int leader() {
+        return IntStream.range(0, members.size())
+                .filter(this::leads)
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Waits for a leader and returns its index. */
     public int awaitLeader() {
         final int[] leader = {-1};
         Await.until("a leader of the " + name, () -> {
-            leader[0] = IntStream.range(0, members.size())
-                    .filter(this::leads)
-                    .findFirst()
-                    .orElse(-1);
+            leader[0] = leader();
             return leader[0] >= 0;
         });
         return leader[0];

@@ -1,0 +1,86 @@
+package io.fencegate.verification.network;
+
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.verification.harness.server.ServerCluster;
+import io.fencegate.verification.network.client.Operation;
+import io.fencegate.verification.network.host.Disk;
+import io.fencegate.verification.network.host.Member;
+import io.fencegate.verification.network.host.Service;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+
+/** Faults of one member's stored state. */
+final class DiskFaults {
+    /** Aeron Archive names a segment {@code RECORDING-POSITION.rec}; the largest position is in the log, not in a snapshot. */
+    private static final Comparator<Path> LOG_ORDER =
+            Comparator.<Path>comparingLong(file -> number(file, 1)).thenComparingLong(file -> -number(file, 0));
+
+    private DiskFaults() {}
+
+    /** The member may stop. As an operator would, the harness then frees space and starts it again. */
+    static void fill(final Injection fault) {
+        final Member member = fault.target();
+        member.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
+        member.disk().fill();
+        fault.holdAndExpectService();
+        member.disk().free();
+        fault.monitor().awaitService();
+        final long position = fault.deployment().commitPosition(fault.service());
+        fault.monitor()
+                .await(
+                        member + " to catch up or exit",
+                        () -> member.isDown() || fault.deployment().isHealthy(fault.service(), position));
+        member.tolerate();
+        if (member.isDown()) {
+            member.server().start();
+        }
+    }
+
+    static void wipe(final Injection fault) {
+        fault.target().server().kill();
+        fault.target().disk().wipe();
+        fault.target().server().start();
+    }
+
+    /** A gateway member must repair itself. A sequencer node may exit with 4, and then gets an empty directory as the manual says. */
+    static void corrupt(final Injection fault) {
+        final Member member = fault.target();
+        member.server().kill();
+        if (fault.service() == Service.GATEWAY && fault.random().nextBoolean()) {
+            Disk.corrupt(member.journal(), ".cq4", Comparator.naturalOrder());
+        } else {
+            Disk.corrupt(member.archive(), ".rec", LOG_ORDER);
+        }
+        member.server().start();
+        if (fault.service() == Service.SEQUENCER) {
+            member.tolerate(ExitCode.VIOLATION);
+            fault.monitor().await(member + " to join or exit", () -> member.isDown() || member.isReady());
+            member.tolerate();
+            if (member.isDown()) {
+                member.disk().wipe();
+                member.server().start();
+            }
+        }
+    }
+
+    static void purge(final Injection fault) {
+        final ServerCluster cluster = fault.deployment().cluster(fault.service());
+        fault.target().server().kill();
+        fault.monitor().awaitService();
+        final long position = fault.deployment().commitPosition(fault.service());
+        final List<Integer> others = fault.hostsExcept(List.of(fault.target().host()));
+        fault.clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
+        fault.monitor()
+                .await(
+                        "the log to be purged beyond position " + position,
+                        () -> others.stream()
+                                .allMatch(host -> cluster.status(host).logStart() > position));
+        fault.clients().bulk(null);
+        fault.target().server().start();
+    }
+
+    private static long number(final Path segment, final int index) {
+        return Long.parseLong(segment.getFileName().toString().split("[-.]")[index]);
+    }
+}

@@ -1,0 +1,61 @@
+package io.fencegate.verification.network;
+
+import io.fencegate.verification.network.client.Clients;
+import io.fencegate.verification.network.client.Operation;
+import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Member;
+import io.fencegate.verification.network.host.Service;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * What one fault works with.
+ *
+ * @param deployment the clusters, which are healthy when the fault begins
+ * @param clients the load
+ * @param monitor waits and checks
+ * @param random the source of the fault's choices
+ * @param service the cluster that the fault aims at
+ * @param target the member that it aims at
+ * @param failover receives the time until each operation succeeded after a kill, in nanoseconds
+ */
+record Injection(
+        Deployment deployment,
+        Clients clients,
+        Monitor monitor,
+        Random random,
+        Service service,
+        Member target,
+        Map<Operation, Long> failover) {
+    /** Returns the target's host, with random others up to the largest minority. */
+    List<Integer> minority() {
+        final List<Integer> others = hostsExcept(List.of(target.host()));
+        Collections.shuffle(others, random);
+        others.add(0, target.host());
+        return new ArrayList<>(others.subList(0, others.size() / 2));
+    }
+
+    List<Integer> hostsExcept(final List<Integer> excluded) {
+        final List<Integer> hosts = new ArrayList<>(deployment.hosts());
+        hosts.removeAll(excluded);
+        return hosts;
+    }
+
+    /** Lets the fault last for a random 1 to 4 s, which is sometimes shorter and sometimes longer than an election timeout. */
+    void hold() {
+        monitor.sleep(durationMs());
+    }
+
+    long durationMs() {
+        return 1_000 + random.nextInt(3_000);
+    }
+
+    /** Like {@link #hold}, and then checks that clients are served although the fault persists. */
+    void holdAndExpectService() {
+        hold();
+        monitor.awaitService();
+    }
+}

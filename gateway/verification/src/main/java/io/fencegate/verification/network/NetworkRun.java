@@ -1,0 +1,152 @@
+package io.fencegate.verification.network;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.journal.JournalHash;
+import io.fencegate.journal.LogicalHash;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.network.client.Clients;
+import io.fencegate.verification.network.client.Operation;
+import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Member;
+import io.fencegate.verification.network.host.Service;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/** Injects faults one after another into one deployment under load, and judges the result. Not thread-safe. */
+final class NetworkRun {
+    private final Clients clients = new Clients();
+    private final List<String> violations = new ArrayList<>();
+    private final Map<String, JournalHash> destroyedJournals = new LinkedHashMap<>();
+    private final Map<Service, List<Long>> failoversMs = new EnumMap<>(Service.class);
+    private final Terminal terminal;
+    private final Deployment deployment;
+    private final Monitor monitor;
+    private int completed;
+
+    NetworkRun(final Terminal terminal, final Deployment deployment) {
+        this.terminal = terminal;
+        this.deployment = deployment;
+        monitor = new Monitor(deployment, clients);
+    }
+
+    /**
+     * Runs until all faults are done or one fails.
+     *
+     * @param summary receives the results
+     * @param keep an empty directory for the evidence, or null
+     * @return the violations
+     */
+    List<String> run(final List<Fault> faults, final Random random, final ResultLine summary, final Path keep) {
+        final long fromNs = System.nanoTime();
+        String step = "start";
+        boolean isComplete = false;
+        List<WriteLedger> ledgers = List.of();
+        try (MediaDriver driver = Drivers.launchOwn(Configuration.of(Settings.own(), List.of()))) {
+            try {
+                deployment.members().forEach(member -> member.server().start());
+                monitor.awaitCaughtUp();
+                clients.start(deployment.clientConfig(driver.aeronDirectoryName()));
+                monitor.awaitHealthy();
+                for (final Fault fault : faults) {
+                    step = "fault " + (completed + 1) + "/" + faults.size() + " " + fault;
+                    inject(step, fault, new Random(random.nextLong()));
+                    completed++;
+                }
+                step = "shutdown";
+                ledgers = clients.stop();
+                stopGateways();
+                isComplete = true;
+            } catch (final CommandException failed) {
+                violations.add(step + ": " + failed.getMessage());
+                deployment.describe().forEach(terminal::say);
+                Evidence.dumpThreads(deployment);
+                deployment.members().forEach(member -> member.server().kill());
+                clients.stop();
+            }
+        }
+        summary.with("faults", completed).with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
+        judge(isComplete, ledgers, summary, keep);
+        return violations;
+    }
+
+    private void inject(final String step, final Fault fault, final Random random) {
+        final long fromNs = System.nanoTime();
+        final List<Member> members = deployment.members(fault.service());
+        final int leader = deployment.cluster(fault.service()).awaitLeader();
+        final Member target = members.get(
+                fault.hitsLeader() ? leader : (leader + 1 + random.nextInt(members.size() - 1)) % members.size());
+        if (fault.service() == Service.GATEWAY
+                && (fault.kind() == FaultKind.WIPE || fault.kind() == FaultKind.CORRUPT)) {
+            destroyedJournals.put(target + " before " + step, LogicalHash.of(target.journal(), 1, Long.MAX_VALUE));
+        }
+        final Map<Operation, Long> failover = new EnumMap<>(Operation.class);
+        clients.recorder().fault(fault.toString());
+        fault.kind().inject(new Injection(deployment, clients, monitor, random, fault.service(), target, failover));
+        monitor.awaitHealthy();
+        final ResultLine line = new ResultLine()
+                .with("member", target.toString())
+                .with("tookMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+        if (fault.hitsLeader() && !failover.isEmpty()) {
+            final long resumedMs = TimeUnit.NANOSECONDS.toMillis(
+                    failover.get(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE));
+            failoversMs
+                    .computeIfAbsent(fault.service(), service -> new ArrayList<>())
+                    .add(resumedMs);
+            line.with("resumedMs", resumedMs);
+        }
+        deployment.members().forEach(member -> member.takeExits().forEach(code -> line.with(member + ".exit", code)));
+        terminal.say(step + ": " + line.line(false));
+    }
+
+    /** Followers stop first, so that no election adds to some of the journals only. */
+    private void stopGateways() {
+        if (clients.failure() != null) {
+            throw new CommandException(ExitCode.VIOLATION, clients.failure());
+        }
+        monitor.sleep(1_000);
+        monitor.awaitCaughtUp();
+        final int leader = deployment.cluster(Service.GATEWAY).awaitLeader();
+        deployment.members(Service.GATEWAY).stream()
+                .sorted(Comparator.comparing(member -> member.host() == leader))
+                .forEach(Member::stop);
+        deployment.members(Service.SEQUENCER).forEach(member -> member.server().kill());
+    }
+
+    /** After a failed fault the journals may lag or be damaged on purpose, so only what the clients saw is judged. */
+    private void judge(
+            final boolean isComplete, final List<WriteLedger> ledgers, final ResultLine summary, final Path keep) {
+        final List<Member> gateways = deployment.members(Service.GATEWAY);
+        if (keep != null) {
+            Evidence.save(clients.recorder().history(null), keep);
+        }
+        final FinalCheck check = new FinalCheck(violations, summary);
+        check.history(clients.recorder().history(isComplete ? gateways.get(0).journal() : null), isComplete);
+        if (isComplete) {
+            check.journals(gateways, ledgers);
+            check.destroyedJournals(destroyedJournals, gateways.get(0).journal());
+        }
+        failoversMs.forEach((service, times) -> {
+            final String name = service == Service.GATEWAY ? "writesResume" : "leasesResume";
+            Collections.sort(times);
+            summary.with(service + "LeaderKills", times.size())
+                    .with(name + "P50Ms", times.get((times.size() - 1) / 2))
+                    .with(name + "MaxMs", times.get(times.size() - 1));
+        });
+        summary.with("violations", violations.size());
+    }
+}

@@ -1,0 +1,76 @@
+package io.fencegate.verification.network;
+
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.server.Server;
+import io.fencegate.verification.network.host.Clock;
+import io.fencegate.verification.network.host.Member;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Kills, restarts, pauses and clock steps. */
+final class ProcessFaults {
+    private static final long LONG_PAUSE_MS = 60_000;
+    private static final long[] CLOCK_STEPS_S = {30, -30, 3_600, -3_600};
+
+    /** Longer than libfaketime caches the offset. */
+    private static final long CLOCK_SETTLE_MS = 1_200;
+
+    private ProcessFaults() {}
+
+    static void kill(final Injection fault) {
+        final long fromNs = System.nanoTime();
+        fault.target().server().kill();
+        // Only calls made after the exit prove a failover, but the time counts from the signal.
+        final long exitNs = System.nanoTime() - fromNs;
+        fault.monitor()
+                .awaitService()
+                .forEach((operation, delayNs) -> fault.failover().put(operation, exitNs + delayNs));
+        fault.target().server().start();
+    }
+
+    static void killAll(final Injection fault) {
+        final List<Server> servers = fault.deployment().cluster(fault.service()).members();
+        // One signal for all, so that no member sees another one fail.
+        Shell.run(Stream.concat(
+                        Stream.of("kill", "-KILL"),
+                        servers.stream()
+                                .map(server -> Long.toString(server.process().pid())))
+                .toArray(String[]::new));
+        servers.forEach(Server::kill);
+        servers.forEach(Server::start);
+    }
+
+    static void rollingRestart(final Injection fault) {
+        for (final Member member : fault.deployment().members(fault.service())) {
+            member.stop();
+            member.server().start();
+            fault.monitor().awaitHealthy();
+        }
+    }
+
+    static void pause(final Injection fault) {
+        fault.target().server().process().suspend();
+        fault.hold();
+        fault.target().server().process().resume();
+    }
+
+    static void longPause(final Injection fault) {
+        final long fromNs = System.nanoTime();
+        fault.target().server().process().suspend();
+        fault.monitor().awaitService();
+        fault.monitor().sleep(LONG_PAUSE_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+        fault.target().server().process().resume();
+        // Until it has run for a moment, its counters still show the state from before the pause.
+        fault.hold();
+    }
+
+    static void clockStep(final Injection fault) {
+        final Clock clock = fault.deployment().clock(fault.target().host());
+        for (final long offset : new long[] {CLOCK_STEPS_S[fault.random().nextInt(CLOCK_STEPS_S.length)], 0}) {
+            clock.offset(offset);
+            fault.monitor().sleep(CLOCK_SETTLE_MS);
+            fault.monitor().awaitService();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.fencegate.verification.network.client;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.load.WriteLedger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.agrona.concurrent.SleepingIdleStrategy;
+
+/** The client threads, which use the clusters throughout a run with the client's default timeouts. */
+public final class Clients {
+    /** Clients sleep rather than spin, to leave the cores to the servers. */
+    static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(4);
+
+    private final HistoryRecorder recorder = new HistoryRecorder();
+    private final Progress progress = new Progress();
+    private final ClientLoops loops = new ClientLoops();
+    private final List<Thread> threads = new ArrayList<>();
+    private final Queue<WriteLedger> ledgers = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<String> failure = new AtomicReference<>();
+
+    /** Starts the threads. */
+    public void start(final ClientConfig addresses) {
+        final ClientConfig config = addresses.withIdleStrategy(() -> new SleepingIdleStrategy(IDLE_NS / 2));
+        start("steady", config, loops::writeSteadily);
+        start("blocking", config, client -> loops.contend(client, true));
+        start("pipelined", config, client -> loops.contend(client, false));
+        start("reader", config, loops::read);
+        start("leases", config, loops::acquireAndRelease);
+        start("bulk", config, loops::fillLogs);
+    }
+
+    private void start(final String name, final ClientConfig config, final Consumer<RecordedClient> loop) {
+        final Thread thread = new Thread(
+                () -> {
+                    try (FencegateClient connected = FencegateClient.connect(config)) {
+                        final RecordedClient client = new RecordedClient(name, connected, recorder, progress);
+                        try {
+                            loop.accept(client);
+                        } finally {
+                            ledgers.addAll(client.ledgers());
+                        }
+                    }
+                },
+                "client-" + name);
+        thread.setUncaughtExceptionHandler((source, thrown) -> failure.compareAndSet(
+                null,
+                source.getName() + " failed: " + thrown + " at "
+                        + Arrays.stream(thrown.getStackTrace()).limit(4).toList()));
+        thread.setDaemon(true);
+        threads.add(thread);
+        thread.start();
+    }
+
+    /** Adds a heavy load of writes or leases; null ends it. */
+    public void bulk(final Operation operation) {
+        loops.bulk(operation);
+    }
+
+    /** Returns the first unexpected exception of a client, or null. */
+    public String failure() {
+        return failure.get();
+    }
+
+    /** Returns the tracker of acknowledgements. */
+    public Progress progress() {
+        return progress;
+    }
+
+    /** Returns the recorder of all calls. */
+    public HistoryRecorder recorder() {
+        return recorder;
+    }
+
+    /** Stops the threads, and returns the ledgers of all their writers. */
+    public List<WriteLedger> stop() {
+        loops.stop();
+        Await.until("the clients to stop", () -> threads.stream().noneMatch(Thread::isAlive));
+        return List.copyOf(ledgers);
+    }
+}

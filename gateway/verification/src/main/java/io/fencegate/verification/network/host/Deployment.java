@@ -1,0 +1,170 @@
+package io.fencegate.verification.network.host;
+
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.server.RaftStatus;
+import io.fencegate.verification.harness.server.ServerCluster;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Both clusters on their hosts. Nothing needs cleaning up: processes, links and files all end with the caller's private
+ * PID, network and mount namespaces. Not thread-safe.
+ */
+public final class Deployment {
+    /** Holds every file of a run, on a tmpfs that only the run can see. */
+    public static final Path ROOT = Path.of("/run/fencegate");
+
+    private final Map<Service, List<Member>> members = new EnumMap<>(Service.class);
+    private final Map<Service, ServerCluster> clusters = new EnumMap<>(Service.class);
+    private final List<Clock> clocks = new ArrayList<>();
+    private final int size;
+    private final Network network;
+    private final Installation installation;
+
+    /**
+     * Creates hosts and disks, but starts no member.
+     *
+     * @param size the number of hosts
+     * @param hasFakeClocks whether members run under libfaketime
+     * @param settings further settings of all members, by name
+     */
+    public Deployment(final int size, final boolean hasFakeClocks, final Map<String, String> settings) {
+        this.size = size;
+        Shell.run("mount", "-t", "tmpfs", "run", "/run");
+        Shell.run("mount", "-t", "tmpfs", "shm", "/dev/shm");
+        Shell.run("mkdir", ROOT.toString());
+        network = new Network(size);
+        installation = new Installation(ROOT.resolve("product"));
+        SealKeyFile.create(StateDirectory.sealKey(ROOT));
+        for (int host = 0; host < size; host++) {
+            clocks.add(new Clock(ROOT.resolve("clock" + host)));
+        }
+        for (final Service service : Service.values()) {
+            final List<Member> all = new ArrayList<>();
+            for (int host = 0; host < size; host++) {
+                final List<String> launcher =
+                        installation.command(hasFakeClocks ? clock(host).environment() : List.of(), List.of());
+                all.add(new Member(service, host, ROOT, launcher, options(service, settings)));
+            }
+            members.put(service, all);
+            clusters.put(
+                    service,
+                    new ServerCluster(
+                            service.toString(),
+                            size,
+                            host -> all.get(host).server(),
+                            host -> all.get(host).aeronDirectory()));
+        }
+    }
+
+    private List<String> options(final Service service, final Map<String, String> overrides) {
+        final Map<String, String> settings = new TreeMap<>();
+        settings.put(Settings.SEAL_KEY_FILE.name(), StateDirectory.sealKey(ROOT).toString());
+        settings.put(service + ".members", join(host -> service.endpoint(host, 0)));
+        // With the default, a light load would never lead to a snapshot or a purge.
+        settings.put(service + ".snapshot.length", "1m");
+        if (service == Service.GATEWAY) {
+            settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
+        }
+        settings.putAll(overrides);
+        return settings.entrySet().stream()
+                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
+                .toList();
+    }
+
+    /** Returns the settings of a client that knows every member. */
+    public ClientConfig clientConfig(final String aeronDirectory) {
+        return ClientConfig.of(aeronDirectory)
+                .withSequencer(
+                        join(host -> host + "=" + Service.SEQUENCER.endpoint(host, 0)),
+                        "aeron:udp?endpoint=" + Network.address(Network.CLIENTS) + ":0")
+                .withGateway(join(host -> "aeron:udp?endpoint=" + Service.GATEWAY.endpoint(host, 0) + "|control="
+                        + Service.GATEWAY.endpoint(host, 1)));
+    }
+
+    /** Runs every member's supervisor once. */
+    public void supervise() {
+        members().forEach(Member::supervise);
+    }
+
+    /** Returns whether a cluster has one leader, and all members are ready, out of elections and committed up to a position. */
+    public boolean isHealthy(final Service service, final long position) {
+        int leaders = 0;
+        for (final Member member : members(service)) {
+            final RaftStatus status = cluster(service).status(member.host());
+            if (!member.isReady() || status.isElecting() || status.commitPosition() < position) {
+                return false;
+            }
+            leaders += status.leads() ? 1 : 0;
+        }
+        return leaders == 1;
+    }
+
+    /** Returns the highest commit position in a cluster. */
+    public long commitPosition(final Service service) {
+        return hosts().stream()
+                .mapToLong(host -> cluster(service).status(host).commitPosition())
+                .max()
+                .orElseThrow();
+    }
+
+    /** Returns one line for each member. */
+    public List<String> describe() {
+        final List<String> lines = new ArrayList<>();
+        members.forEach((service, all) -> all.forEach(
+                member -> lines.add(member + " alive=" + member.server().isAlive() + " ready=" + member.isReady() + " "
+                        + cluster(service).status(member.host()))));
+        return lines;
+    }
+
+    /** Returns the numbers of all hosts. */
+    public List<Integer> hosts() {
+        return IntStream.range(0, size).boxed().toList();
+    }
+
+    /** Returns the members of both clusters. */
+    public List<Member> members() {
+        return members.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the members of one cluster, by host. */
+    public List<Member> members(final Service service) {
+        return members.get(service);
+    }
+
+    /** Returns a cluster. */
+    public ServerCluster cluster(final Service service) {
+        return clusters.get(service);
+    }
+
+    /** Returns a host's clock. */
+    public Clock clock(final int host) {
+        return clocks.get(host);
+    }
+
+    /** Returns the network. */
+    public Network network() {
+        return network;
+    }
+
+    /** Returns the product that the members run. */
+    public Installation installation() {
+        return installation;
+    }
+
+    private String join(final IntFunction<String> part) {
+        return IntStream.range(0, size).mapToObj(part).collect(Collectors.joining(","));
+    }
+}

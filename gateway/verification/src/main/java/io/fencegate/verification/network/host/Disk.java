@@ -1,0 +1,94 @@
+package io.fencegate.verification.network.host;
+
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.Shell;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+
+/** One member's data directory, a tmpfs of its own. Not thread-safe. */
+public final class Disk {
+    private static final String SIZE = "size=4g";
+
+    private final Path root;
+
+    /** Mounts an empty disk. */
+    Disk(final Path root) {
+        this.root = root;
+        Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", SIZE, "disk", root.toString());
+    }
+
+    /** Returns the mount point. */
+    public Path root() {
+        return root;
+    }
+
+    /** Leaves no free space, by shrinking the file system to what is in use. */
+    public void fill() {
+        final File files = root.toFile();
+        // The remount fails if the member has written more in the meantime.
+        Await.system(
+                () -> Shell.tryRun(
+                        "mount",
+                        "-o",
+                        "remount,size=" + (files.getTotalSpace() - files.getFreeSpace() + (64 << 10)),
+                        root.toString()),
+                "the disk to shrink");
+        try (FileChannel rest =
+                FileChannel.open(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            while (files.getFreeSpace() > 0) {
+                rest.write(ByteBuffer.allocate(4096));
+            }
+        } catch (final IOException expected) {
+            // The disk is full.
+        }
+    }
+
+    /** Undoes {@link #fill}. */
+    public void free() {
+        Shell.run("mount", "-o", "remount," + SIZE, root.toString());
+        IoUtil.delete(root.resolve("ballast").toFile(), false);
+    }
+
+    /** Deletes everything. */
+    public void wipe() {
+        Shell.run("find", root.toString(), "-mindepth", "1", "-delete");
+    }
+
+    /**
+     * Inverts the second half of the data in the most recently filled segment file of a directory.
+     *
+     * @param order sorts segment files from oldest to newest
+     * @return the damaged file
+     */
+    public static Path corrupt(final Path directory, final String suffix, final Comparator<Path> order) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (final Path file : files.filter(path -> path.toString().endsWith(suffix))
+                    .sorted(order.reversed())
+                    .toList()) {
+                final byte[] bytes = Files.readAllBytes(file);
+                int end = bytes.length;
+                while (end > 0 && bytes[end - 1] == 0) {
+                    end--;
+                }
+                if (end > 0) {
+                    for (int i = end / 2; i < end; i++) {
+                        bytes[i] ^= -1;
+                    }
+                    return Files.write(file, bytes, StandardOpenOption.WRITE);
+                }
+            }
+            throw new IllegalStateException("nothing to corrupt: dir=" + directory + " suffix=" + suffix);
+        } catch (final IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.fencegate.verification.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fencegate.verification.TestForm;
+import io.fencegate.verification.harness.ChaosRun;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** {@code chaos network} with three members: a few faults, or every kind with {@code -Pfull}. */
+class NetworkIT {
+    private static final List<String> SHORT_FORM = List.of(
+            "kill/leader",
+            "clock-step/gateway/leader",
+            "minority-partition/gateway/leader",
+            "split/gateway",
+            "packet-loss/gateway/leader",
+            "wipe/gateway/follower");
+
+    @Test
+    @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    void noAcknowledgedWriteIsLostAndTheJournalsAgree() {
+        final List<String> only = TestForm.IS_FULL ? List.of("gateway/leader", "kill") : SHORT_FORM;
+        final List<Fault> faults = Fault.matching(only);
+        final String obstacle = NetworkCommand.obstacle(faults);
+        assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
+
+        final ChaosRun run = ChaosRun.of("chaos", "network", "--seed", "1", "--only", String.join(",", only));
+
+        assertEquals(0, run.exitCode(), run::toString);
+        final Map<String, Integer> summary = Arrays.stream(run.out().strip().split(" "))
+                .map(pair -> pair.split("="))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> Integer.parseInt(pair[1])));
+        assertEquals(faults.size(), summary.get("faults"));
+        assertTrue(summary.get("acknowledged") > 100, run::toString);
+        assertEquals(0, summary.get("lost"));
+        assertEquals(3, summary.get("journals"));
+        assertEquals(1, summary.get("distinctDigests"));
+        assertEquals(1, summary.get("gatewayLeaderKills"));
+        assertEquals(1, summary.get("sequencerLeaderKills"));
+    }
+}
