@@ -18,14 +18,17 @@ final class DiskFaults {
 
     private DiskFaults() {}
 
-    /** The member may stop. As an operator would, the harness then frees space and starts it again. */
+    /** The member must stop. As an operator would, the harness then frees space and starts it again. */
     static void fill(final Injection fault) {
         final Member member = fault.target();
         member.tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
-        member.disk().fill();
-        fault.holdAndExpectService();
-        member.disk().free();
+        // The member frees space when it truncates a finished segment, so the disk is filled repeatedly.
+        fault.monitor().await(member + " to stop with a full disk", () -> {
+            member.disk().fill();
+            return !member.server().isAlive();
+        });
         fault.monitor().awaitService();
+        member.disk().free();
         final long position = fault.deployment().commitPosition(fault.service());
         fault.monitor()
                 .await(
@@ -70,13 +73,13 @@ final class DiskFaults {
         fault.monitor().awaitService();
         final long position = fault.deployment().commitPosition(fault.service());
         final List<Integer> others = fault.hostsExcept(List.of(fault.target().host()));
-        fault.clients().bulk(fault.service() == Service.GATEWAY ? Operation.WRITE : Operation.LEASE);
+        fault.clients().bulk(true);
         fault.monitor()
                 .await(
                         "the log to be purged beyond position " + position,
                         () -> others.stream()
                                 .allMatch(host -> cluster.status(host).logStart() > position));
-        fault.clients().bulk(null);
+        fault.clients().bulk(false);
         fault.target().server().start();
     }
 

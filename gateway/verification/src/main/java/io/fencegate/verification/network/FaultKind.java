@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** The faults, each with its weight in a random run when it hits a leader and a follower. A weight of 0 means never. */
 enum FaultKind {
-    KILL(14, 3, ProcessFaults::kill, "kill -9 of a member, and a restart once the others serve"),
+    KILL(15, 3, ProcessFaults::kill, "kill -9 of a member, and a restart once the others serve"),
     KILL_ALL(1, 0, ProcessFaults::killAll, "kill -9 of all members of a cluster"),
     ROLLING_RESTART(1, 0, ProcessFaults::rollingRestart, "SIGTERM and restart of each member in turn"),
     PAUSE(4, 4, ProcessFaults::pause, "SIGSTOP for 1 to 4 s"),
@@ -23,7 +23,7 @@ enum FaultKind {
     DISK_FULL(2, 2, DiskFaults::fill, "a member's disk has no free space"),
     WIPE(2, 2, DiskFaults::wipe, "a member is killed and its disk is erased"),
     CORRUPT(2, 2, DiskFaults::corrupt, "a member is killed and its Raft log or journal is damaged"),
-    PURGE(1, 1, DiskFaults::purge, "a member is down until the others have purged the log that it needs");
+    PURGE(1, 1, DiskFaults::purge, "a gateway member is down until the others have purged the log that it needs");
 
     private final int leaderWeight;
     private final int followerWeight;

@@ -22,17 +22,16 @@ final class ClientLoops {
     private static final int BATCH = 3;
     private static final int BULK_PADDING = 32 << 10;
     private static final int BULK_BATCH = 8;
-    private static final int BULK_LEASES = 200;
 
     private volatile boolean isRunning = true;
-    private volatile Operation bulk;
+    private volatile boolean isBulkOn;
 
     void stop() {
         isRunning = false;
     }
 
-    void bulk(final Operation operation) {
-        bulk = operation;
+    void bulk(final boolean isOn) {
+        isBulkOn = isOn;
     }
 
     /** Pipelines writes under one grant through every fault. */
@@ -94,21 +93,12 @@ final class ClientLoops {
         }
     }
 
-    /** Grows a cluster's log quickly while {@link #bulk} asks for it. The renewals that fill the sequencer's log are not recorded. */
-    void fillLogs(final RecordedClient client) {
-        final List<PendingLease> pending = new ArrayList<>();
-        final String resource = "bulk".repeat(WireLimits.NAME_LENGTH_MAX / 4);
+    /** Grows the gateway's log quickly while {@link #bulk} asks for it. */
+    void writeInBulk(final RecordedClient client) {
         final WriteLedger ledger = openForGood(client, "bulk", new Payload(BULK_PADDING));
         while (isRunning) {
-            final Operation operation = bulk;
-            pending.removeIf(PendingLease::isDone);
-            if (operation == Operation.WRITE) {
-                ledger.offer(BULK_BATCH);
-            }
-            while (operation == Operation.LEASE && pending.size() < BULK_LEASES) {
-                pending.add(client.unrecorded().offerAcquire(resource, LONG_TTL, Duration.ZERO));
-            }
-            client.poll(operation == Operation.LEASE ? 0 : PACE_MS / 4);
+            ledger.offer(isBulkOn ? BULK_BATCH : 0);
+            client.poll(PACE_MS);
         }
     }
 

@@ -34,7 +34,7 @@ public final class Clients {
         start("pipelined", config, client -> loops.contend(client, false));
         start("reader", config, loops::read);
         start("leases", config, loops::acquireAndRelease);
-        start("bulk", config, loops::fillLogs);
+        start("bulk", config, loops::writeInBulk);
     }
 
     private void start(final String name, final ClientConfig config, final Consumer<RecordedClient> loop) {
@@ -59,9 +59,9 @@ public final class Clients {
         thread.start();
     }
 
-    /** Adds a heavy load of writes or leases; null ends it. */
-    public void bulk(final Operation operation) {
-        loops.bulk(operation);
+    /** Starts or ends a heavy load of writes. */
+    public void bulk(final boolean isOn) {
+        loops.bulk(isOn);
     }
 
     /** Returns the first unexpected exception of a client, or null. */

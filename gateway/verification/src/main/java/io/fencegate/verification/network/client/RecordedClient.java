@@ -128,10 +128,6 @@ final class RecordedClient {
         }
     }
 
-    FencegateClient unrecorded() {
-        return client;
-    }
-
     List<WriteLedger> ledgers() {
         return ledgers;
     }

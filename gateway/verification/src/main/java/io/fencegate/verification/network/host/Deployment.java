@@ -73,10 +73,11 @@ public final class Deployment {
         final Map<String, String> settings = new TreeMap<>();
         settings.put(Settings.SEAL_KEY_FILE.name(), StateDirectory.sealKey(ROOT).toString());
         settings.put(service + ".members", join(host -> service.endpoint(host, 0)));
-        // With the default, a light load would never lead to a snapshot or a purge.
+        // With the defaults, a light load would never lead to a snapshot or a purge.
         settings.put(service + ".snapshot.length", "1m");
         if (service == Service.GATEWAY) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
+            settings.put(Settings.GATEWAY_LOG_BUDGET.name(), "4m");
         }
         settings.putAll(overrides);
         return settings.entrySet().stream()

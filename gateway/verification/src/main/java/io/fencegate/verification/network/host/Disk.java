@@ -34,6 +34,9 @@ public final class Disk {
     /** Leaves no free space, by shrinking the file system to what is in use. */
     public void fill() {
         final File files = root.toFile();
+        if (files.getFreeSpace() == 0) {
+            return;
+        }
         // The remount fails if the member has written more in the meantime.
         Await.system(
                 () -> Shell.tryRun(
@@ -43,7 +46,7 @@ public final class Disk {
                         root.toString()),
                 "the disk to shrink");
         try (FileChannel rest =
-                FileChannel.open(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                FileChannel.open(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (files.getFreeSpace() > 0) {
                 rest.write(ByteBuffer.allocate(4096));
             }

@@ -50,6 +50,8 @@ public final class Member {
         name = service.toString() + host;
         disk = new Disk(root.resolve(name));
         nodeDirectory = disk.root().resolve(service + "/node" + host);
+        // As under systemd, each member has its own session, which the kernel schedules as a group.
+        command.add("setsid");
         command.addAll(Network.enter(host));
         command.addAll(launcher);
         command.addAll(List.of(
