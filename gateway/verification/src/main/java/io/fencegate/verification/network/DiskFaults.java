@@ -2,7 +2,6 @@ package io.fencegate.verification.network;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.verification.harness.server.ServerCluster;
-import io.fencegate.verification.network.client.Operation;
 import io.fencegate.verification.network.host.Disk;
 import io.fencegate.verification.network.host.Member;
 import io.fencegate.verification.network.host.Service;
@@ -51,9 +50,10 @@ final class DiskFaults {
         final Member member = fault.target();
         member.server().kill();
         if (fault.service() == Service.GATEWAY && fault.random().nextBoolean()) {
-            Disk.corrupt(member.journal(), ".cq4", Comparator.naturalOrder());
+            // The newest segment may be the empty one that is allocated in advance.
+            Disk.corrupt(member.journal(), ".cq4", Comparator.naturalOrder(), 2);
         } else {
-            Disk.corrupt(member.archive(), ".rec", LOG_ORDER);
+            Disk.corrupt(member.archive(), ".rec", LOG_ORDER, 1);
         }
         member.server().start();
         if (fault.service() == Service.SEQUENCER) {

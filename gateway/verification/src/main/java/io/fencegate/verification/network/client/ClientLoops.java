@@ -1,13 +1,9 @@
 package io.fencegate.verification.network.client;
 
-import io.fencegate.client.lease.PendingLease;
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.verification.harness.load.Payload;
 import io.fencegate.verification.harness.load.WriteLedger;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What the clients do. Each method is the body of one thread, and returns soon after {@link #stop}. */

@@ -67,12 +67,14 @@ public final class Disk {
     }
 
     /**
-     * Inverts the second half of the data in the most recently filled segment file of a directory.
+     * Inverts the second half of the data in the newest segment files of a directory.
      *
      * @param order sorts segment files from oldest to newest
-     * @return the damaged file
+     * @param count how many files to damage, not counting those that hold only zeros
      */
-    public static Path corrupt(final Path directory, final String suffix, final Comparator<Path> order) {
+    public static void corrupt(
+            final Path directory, final String suffix, final Comparator<Path> order, final int count) {
+        int damaged = 0;
         try (Stream<Path> files = Files.walk(directory)) {
             for (final Path file : files.filter(path -> path.toString().endsWith(suffix))
                     .sorted(order.reversed())
@@ -86,7 +88,10 @@ public final class Disk {
                     for (int i = end / 2; i < end; i++) {
                         bytes[i] ^= -1;
                     }
-                    return Files.write(file, bytes, StandardOpenOption.WRITE);
+                    Files.write(file, bytes, StandardOpenOption.WRITE);
+                    if (++damaged == count) {
+                        return;
+                    }
                 }
             }
             throw new IllegalStateException("nothing to corrupt: dir=" + directory + " suffix=" + suffix);
