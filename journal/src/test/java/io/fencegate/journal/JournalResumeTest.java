@@ -70,6 +70,30 @@ class JournalResumeTest {
     }
 
     @Test
+    void aRewindForgetsLaterRecordsAndFencesEvenBehindACheckpoint() {
+        final Path directory = journalWithWrites("a", 2);
+        try (Journal journal = resume(directory)) {
+            rig.raise(journal, 0, "orders", 8);
+            rig.raise(journal, 1, "stock", 9);
+            rig.write(journal, 0, 8, 1, "lost");
+        }
+        resume(directory).close();
+        assertThrows(JournalCorruptException.class, () -> JournalRewind.to(directory, 8));
+
+        JournalRewind.to(directory, 3);
+
+        assertNull(JournalVerifier.verifyCopy(directory).violation());
+        try (Journal journal = resume(directory)) {
+            assertEquals(List.of("orders token=7 last=7/1 at 1/3"), rig.told);
+            assertEquals(4, rig.write(journal, 0, 7, 2, "again"));
+        }
+        final JournalReport report = JournalVerifier.verify(directory);
+        assertNull(report.violation());
+        assertEquals(1, report.generations());
+        assertEquals(4, report.positionLast());
+    }
+
+    @Test
     void damageToSyncedRecordsIsReported() throws IOException {
         final Path directory = journalWithWrites("a", 1);
         final long synced;

@@ -145,12 +145,31 @@ public final class GatewayMember implements AutoCloseable {
     }
 
     private void setJournalAside(final Throwable cause) {
-        final MemberJournalFiles files =
-                new MemberJournalFiles(config.gateway().journal().directory());
+        final MemberJournalFiles files = journalFiles();
         files.setAside();
         listener.onProgress(
                 memberId,
                 "member " + memberId + " moved its journal to " + files.damaged() + ": " + cause.getMessage());
+    }
+
+    /** Tried before a copy, because the peers that are up may have the same wrong records. */
+    private void rewindJournal(final DivergedJournalException cause) {
+        try {
+            journalFiles().rewind(cause.rewindPosition());
+            listener.onProgress(
+                    memberId,
+                    "member " + memberId + " truncated its journal after position " + cause.rewindPosition()
+                            + " to apply the log again: " + cause.getMessage());
+        } catch (final JournalCorruptException impossible) {
+            listener.onProgress(
+                    memberId,
+                    "member " + memberId + " has to copy the journal: " + cause.getMessage() + "; "
+                            + impossible.getMessage());
+        }
+    }
+
+    private MemberJournalFiles journalFiles() {
+        return new MemberJournalFiles(config.gateway().journal().directory());
     }
 
     /** Returns null if the member cannot help itself. */
@@ -161,6 +180,9 @@ public final class GatewayMember implements AutoCloseable {
         }
         if (reason == Reason.RESTART_REQUIRED) {
             return () -> listener.onProgress(memberId, message);
+        }
+        if (cause instanceof DivergedJournalException diverged && diverged.rewindPosition() > 0) {
+            return () -> rewindJournal(diverged);
         }
         if (cause instanceof DivergedJournalException || cause instanceof JournalCorruptException) {
             return () -> setJournalAside(cause);

@@ -109,6 +109,11 @@ final class HostedReplica implements HostedService, AutoCloseable {
     }
 
     @Override
+    public boolean isPermanent(final long logPosition) {
+        return logPosition <= parts.quorum().confirmedPosition();
+    }
+
+    @Override
     public void configure(final ConsensusModule.Context context) {
         final List<String> endpoints =
                 MemberAddress.consensusEndpoints(config.node().members());

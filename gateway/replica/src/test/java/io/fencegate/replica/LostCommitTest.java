@@ -54,7 +54,7 @@ class LostCommitTest {
     void anEntryThatAeronCommitsWithoutAMajorityIsNotAcknowledged() {
         final int leader = loseACommit(cluster::stop);
         cluster.start(leader);
-        cluster.awaitNotice("member " + leader + " moved its journal");
+        cluster.awaitNotice("member " + leader + " truncated its journal");
         assertEquals(List.of("new"), cluster.finish());
     }
 
@@ -63,7 +63,7 @@ class LostCommitTest {
         final int leader = loseACommit(member -> LossyEndpoints.mute(cluster.aeronDirectory(member)));
         LossyEndpoints.unmute();
         cluster.awaitNotice("member " + leader + " has applied log entries that the leader lacks");
-        cluster.awaitNotice("member " + leader + " moved its journal");
+        cluster.awaitNotice("member " + leader + " truncated its journal");
         assertEquals(List.of("new"), cluster.finish());
     }
 
@@ -85,7 +85,7 @@ class LostCommitTest {
         cluster.leader();
         cluster.start(leader);
 
-        cluster.awaitNotice("member " + leader + " moved its journal");
+        cluster.awaitNotice("member " + leader + " truncated its journal");
         assertEquals(List.of(), cluster.finish());
     }
 

@@ -292,7 +292,7 @@ public final class MaintenanceAgent implements Agent {
         }
         final boolean isDue =
                 snapshots.isDue(nowMs, extent.committed(), extent.snapshotNewest(), members.isSeedWanted(nowMs));
-        if (isDue && consensus.trySnapshot()) {
+        if (isDue && service.isPermanent(extent.snapshotNewest()) && consensus.trySnapshot()) {
             snapshots.onAsked(nowMs, extent.committed());
             return 1;
         }

@@ -32,6 +32,14 @@ public interface ServiceHooks {
         return false;
     }
 
+    /**
+     * Returns whether no later leader can lack this committed position. The leader takes a snapshot only once the previous
+     * one is permanent, so the log is never purged up to an entry that is then lost.
+     */
+    default boolean isPermanent(final long logPosition) {
+        return true;
+    }
+
     /** Called about once a second, for example to reload credentials. */
     default void onMaintenanceTick() {
         // Periodic work is optional.

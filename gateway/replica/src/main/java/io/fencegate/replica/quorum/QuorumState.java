@@ -27,6 +27,11 @@ public final class QuorumState {
         return leadingTerm == term ? position : 0;
     }
 
+    /** {@return the log position that a majority has confirmed to this member as leader, or 0} */
+    public long confirmedPosition() {
+        return confirmedPosition;
+    }
+
     /** {@return whether a majority is low on disk space} */
     public boolean isLowOnSpace() {
         return isLowOnSpace;
@@ -38,7 +43,9 @@ public final class QuorumState {
      * @param logPosition the batch's end
      */
     public void onChecked(final long logPosition) {
-        checkedPosition.setRelease(logPosition);
+        if (logPosition != checkedPosition.getPlain()) {
+            checkedPosition.setRelease(logPosition);
+        }
     }
 
     /** {@return the first commit position that this member has heard from its leader, or else the maximum} */

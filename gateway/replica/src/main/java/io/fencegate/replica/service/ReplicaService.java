@@ -50,6 +50,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private volatile boolean isCancelled;
     private volatile boolean isOpen;
     private long writerSession = ReplicaSnapshot.NO_SESSION;
+    private long batchPosition;
     private boolean hasCaughtUp;
     private boolean isWaiting;
     private boolean isClosed;
@@ -141,8 +142,8 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             final Header header) {
         if (session != null && session.id() == writerSession) {
             final long barrier = log.apply(replica.state(), buffer, offset, length);
-            parts.quorum().onChecked(cluster.logPosition());
-            leader.onApplied(writerSession, cluster.logPosition(), barrier);
+            batchPosition = cluster.logPosition();
+            leader.onApplied(writerSession, batchPosition, barrier);
         }
     }
 
@@ -151,11 +152,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         if (isWaiting || !isOpen) {
             return 0;
         }
-        if (!hasCaughtUp && cluster.logPosition() >= parts.quorum().joinPosition()) {
-            // The journal was opened before the leader named that position, so the log has now delivered all of it.
-            replica.state().checkEndsWithLog();
-            hasCaughtUp = true;
-        }
+        reportChecked();
         int work = leader.beforeRequests(cluster, writerSession, nowNs);
         int cycles = 0;
         int cycleWork;
@@ -208,6 +205,18 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
             isClosed = true;
             isOpen = false;
             CloseHelper.closeAll(server, replica);
+        }
+    }
+
+    /** Lets a follower confirm, once it knows that both its log and its journal are the leader's. */
+    private void reportChecked() {
+        if (!hasCaughtUp && cluster.logPosition() >= parts.quorum().joinPosition()) {
+            // The journal was opened before the leader named that position, so the log has now delivered all of it.
+            replica.state().checkEndsWithLog();
+            hasCaughtUp = true;
+        }
+        if (hasCaughtUp) {
+            parts.quorum().onChecked(batchPosition);
         }
     }
 

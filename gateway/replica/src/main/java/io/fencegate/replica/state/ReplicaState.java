@@ -24,6 +24,7 @@ public final class ReplicaState {
     private final long journalId;
     private long position;
     private int fingerprint;
+    private long logStart;
     private long loggedPosition;
     private int loggedFingerprint;
 
@@ -76,8 +77,11 @@ public final class ReplicaState {
                     + ", but the log continues after another record at position=" + previousPosition);
         }
         if (previousPosition > position) {
-            throw DivergedJournalException.ofJournal(
+            throw journalDiverged(
                     "positionLast=" + position + ", but the log continues after position=" + previousPosition);
+        }
+        if (loggedPosition == 0) {
+            logStart = previousPosition;
         }
         onLogged(previousPosition, previousFingerprint);
     }
@@ -107,8 +111,7 @@ public final class ReplicaState {
      */
     public void checkEndsWithLog() {
         if (loggedPosition != 0 && loggedPosition != position) {
-            throw DivergedJournalException.ofJournal(
-                    "positionLast=" + position + ", but the log ends at position=" + loggedPosition);
+            throw journalDiverged("positionLast=" + position + ", but the log ends at position=" + loggedPosition);
         }
     }
 
@@ -139,10 +142,15 @@ public final class ReplicaState {
 
     private void onLogged(final long recordPosition, final int recordFingerprint) {
         if (recordPosition == position && recordFingerprint != fingerprint) {
-            throw DivergedJournalException.ofJournal("they have different records at position=" + position);
+            throw journalDiverged("they have different records at position=" + position);
         }
         loggedPosition = recordPosition;
         loggedFingerprint = recordFingerprint;
+    }
+
+    /** A restart delivers the log from the same start again. */
+    private DivergedJournalException journalDiverged(final String detail) {
+        return DivergedJournalException.ofJournal(detail, logStart < position ? logStart : 0);
     }
 
     private void apply(final RecordView record) {

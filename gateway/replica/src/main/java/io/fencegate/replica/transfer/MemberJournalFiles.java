@@ -1,7 +1,11 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.journal.JournalReport;
+import io.fencegate.journal.JournalRewind;
 import io.fencegate.journal.JournalRole;
+import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,6 +64,22 @@ public record MemberJournalFiles(Path journal) {
     public void setAside() {
         IoUtil.delete(damaged().toFile(), false);
         move(journal, damaged());
+    }
+
+    /**
+     * Removes the records after a position. If that fails or is interrupted, the journal is left as a copy in progress.
+     *
+     * @param position of the last record to keep
+     * @throws JournalCorruptException if the journal cannot return to that position
+     */
+    public void rewind(final long position) {
+        demote();
+        JournalRewind.to(copy(), position);
+        final JournalReport report = JournalVerifier.verifyCopy(copy());
+        if (report.violation() != null) {
+            throw report.violation();
+        }
+        move(copy(), journal);
     }
 
     /** Turns a journal that is only behind into a copy in progress, so that equal files need not be sent. */

@@ -2,6 +2,7 @@ package io.fencegate.replica.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
@@ -79,8 +80,10 @@ class LogFormatTest implements ReplicaJournal {
         }
         final ReplicaState ahead = new ReplicaState(fences, this, new LogPoint(0x11, 4, 0), false);
         apply(ahead, BATCH);
-        assertThrows(DivergedJournalException.class, ahead::checkEndsWithLog);
-        assertThrows(DivergedJournalException.class, () -> apply(ahead, BATCH), "the log was truncated");
+        final DivergedJournalException tooLong = assertThrows(DivergedJournalException.class, ahead::checkEndsWithLog);
+        assertEquals(1, tooLong.rewindPosition());
+        final DivergedJournalException gap = assertThrows(DivergedJournalException.class, () -> apply(ahead, BATCH));
+        assertTrue(gap.isLogWrong());
         assertEquals(List.of(), appended);
     }
 
