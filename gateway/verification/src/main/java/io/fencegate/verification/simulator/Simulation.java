@@ -13,12 +13,13 @@ import io.fencegate.verification.simulator.client.ClientWorld;
 import io.fencegate.verification.simulator.client.KeyOperator;
 import io.fencegate.verification.simulator.client.SimulatedClient;
 import io.fencegate.verification.simulator.client.Stranger;
-import io.fencegate.verification.simulator.disk.JournalContents;
+import io.fencegate.verification.simulator.gateway.GatewaySettings;
 import io.fencegate.verification.simulator.gateway.SimulatedGateway;
 import io.fencegate.verification.simulator.plan.Plan;
 import io.fencegate.verification.simulator.plan.Stimulus;
 import io.fencegate.verification.simulator.plan.StimulusKind;
 import io.fencegate.verification.simulator.plan.WorldSettings;
+import io.fencegate.verification.simulator.replica.ReplicaCluster;
 import io.fencegate.verification.simulator.sequencer.SimulatedCluster;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Agenda;
@@ -46,6 +47,9 @@ public final class Simulation {
     private static final long PROBE_NS = 6_000_000_000L;
     private static final long KEYS_LOOKED_FOR_NS = 1_000_000_000L;
     private static final long PROBE_WAIT_MS = 12_000;
+    private static final long BURST_INTERVAL_NS = 15_000_000L;
+    private static final long SETTLE_STEP_NS = 1_030_000_000L;
+    private static final int SETTLE_STEPS_MAX = 60;
 
     private final Plan plan;
     private final WorldSettings settings;
@@ -54,7 +58,7 @@ public final class Simulation {
     private final FaultTally tally = new FaultTally();
     private final History history;
     private final Network network;
-    private final SimulatedGateway gateway;
+    private final Deployment gateway;
     private final SimulatedCluster cluster;
     private final ClientWorld clientWorld;
     private final List<SimulatedClient> clients = new ArrayList<>();
@@ -70,14 +74,31 @@ public final class Simulation {
         history = new History(settings.header(isReplayed));
         network = new Network(agenda, settings.network(), chance.of("network"), tally);
         final KeyFile keys = new KeyFile(settings.gateway().keys().read());
-        gateway =
-                new SimulatedGateway(agenda, settings.gateway().with(keys::live), chance.of("gateway"), tally, history);
+        gateway = deploy(settings.gateway().with(keys::live));
         cluster = new SimulatedCluster(
                 agenda, network, settings.cluster().with(keys::all), chance.of("cluster"), tally, history);
         clientWorld = new ClientWorld(
-                agenda, network, cluster.nodes(), gateway, history, tally, settings.times(), WRITE_TIMEOUT_NS);
+                agenda,
+                network,
+                cluster.nodes(),
+                gateway.processes(),
+                history,
+                tally,
+                settings.times(),
+                WRITE_TIMEOUT_NS);
         stranger = new Stranger(clientWorld, chance.of("stranger"));
         operator = new KeyOperator(clientWorld, keys, this::onKeysChanged, chance.of("operator"));
+    }
+
+    private Deployment deploy(final GatewaySettings ofGateway) {
+        final Chance own = chance.of("gateway");
+        if (settings.replicas().isReplicated()) {
+            final ReplicaCluster members =
+                    new ReplicaCluster(agenda, network, settings.replicas(), ofGateway, own, tally, history);
+            return new ReplicatedDeployment(members, agenda, chance, tally, history);
+        }
+        final SimulatedGateway single = new SimulatedGateway(agenda, ofGateway, own, tally, history);
+        return new SingleDeployment(single, agenda, chance, tally, history);
     }
 
     /**
@@ -92,7 +113,7 @@ public final class Simulation {
             return simulation.run();
         } finally {
             // Its table is outside the heap.
-            simulation.gateway.kill();
+            simulation.gateway.processes().forEach(Actor::kill);
         }
     }
 
@@ -103,7 +124,7 @@ public final class Simulation {
             return new Outcome(plan, history, tally, agenda.nowNs(), "an exception escaped: " + escaped);
         }
         String broken = brokenState();
-        if (gateway.failure() == null) {
+        if (gateway.failure() == null && gateway.unsettled() == null) {
             try {
                 readJournal();
             } catch (final JournalCorruptException corrupt) {
@@ -114,7 +135,7 @@ public final class Simulation {
     }
 
     private void live() {
-        gateway.start();
+        gateway.processes().forEach(Actor::start);
         stranger.start();
         operator.start();
         cluster.eavesdrop(stranger::overhear);
@@ -129,6 +150,11 @@ public final class Simulation {
         agenda.runUntil(plan.endNs() + PROBE_NS);
         probe();
         agenda.runUntil(plan.endNs() + HEALED_NS);
+        for (int step = 0; step < SETTLE_STEPS_MAX && gateway.unsettled() != null; step++) {
+            // A member notices that its journal's tail has diverged only when the log reaches the tail's end.
+            stranger.writeWithoutOpen();
+            agenda.runUntil(agenda.nowNs() + SETTLE_STEP_NS);
+        }
     }
 
     private SimulatedClient newClient() {
@@ -145,9 +171,7 @@ public final class Simulation {
         network.heal();
         cluster.heal();
         cluster.nodes().forEach(Actor::resume);
-        gateway.dieAfter(Integer.MAX_VALUE);
-        gateway.start();
-        gateway.resume();
+        gateway.heal();
         clients.forEach(Actor::resume);
         operator.settle();
         history.add(Event.at(agenda.nowNs(), "world", EventKind.HEALED));
@@ -188,12 +212,9 @@ public final class Simulation {
             case FORGE -> forge(resource, amount % 2 == 0);
             case CRASH_CLIENT -> crash(stimulus.who() % clients.size());
             case PAUSE_CLIENT -> pause(client, amount);
-            case PAUSE_GATEWAY -> pause(gateway, amount);
+            case PAUSE_GATEWAY -> pause(gateway.target(stimulus), amount);
             case PAUSE_NODE -> pause(node(stimulus), amount);
-            case KILL_GATEWAY, POWER_LOSS -> killGateway(stimulus.kind() == StimulusKind.POWER_LOSS, amount);
-            case BACK_UP -> gateway.backUp();
-            case LOSE_DIRECTORY -> loseDirectory(amount);
-            case KILL_GATEWAY_MIDWAY -> gateway.dieAfter((int) amount);
+            case BURST -> burst(amount);
             case KILL_NODE ->
                 cluster.killNode(stimulus.who() % settings.cluster().nodes(), amount);
             case CHANGE_TERM -> cluster.changeTerm();
@@ -207,7 +228,19 @@ public final class Simulation {
             case RAISE_FLOOR -> raiseFloor(client, resource, amount);
             case CHANGE_LIMIT -> changeLimit(stimulus.resource(), amount);
             case ROTATE_KEY -> operator.rotate();
-            default -> throw new IllegalStateException("kind=" + stimulus.kind());
+            default -> gateway.inject(stimulus);
+        }
+    }
+
+    private void burst(final long rounds) {
+        for (final SimulatedClient client : clients) {
+            for (int i = 0; i < settings.resources(); i++) {
+                client.write(settings.resource(i), 1);
+                client.read(settings.resource(i));
+            }
+        }
+        if (rounds > 1) {
+            agenda.after(BURST_INTERVAL_NS, () -> burst(rounds - 1));
         }
     }
 
@@ -276,7 +309,7 @@ public final class Simulation {
     /** Clocks of nodes tell the time of the day, and jump both ways; those of gateway and clients only ever rise. */
     private void jumpClock(final Stimulus stimulus, final SimulatedClient client) {
         final long amountMs = stimulus.amount();
-        final Actor riser = stimulus.resource() % 3 == 0 ? gateway : client;
+        final Actor riser = stimulus.resource() % 3 == 0 ? gateway.target(stimulus) : client;
         if (amountMs < 0 || stimulus.resource() % 2 == 0) {
             cluster.shiftClock(stimulus.who() % settings.cluster().nodes(), amountMs);
         } else {
@@ -298,30 +331,9 @@ public final class Simulation {
         actor.pause(durationNs);
     }
 
-    private void killGateway(final boolean isPowerLost, final long downNs) {
-        if (!gateway.isUp()) {
-            return;
-        }
-        tally.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
-        history.add(Event.at(agenda.nowNs(), gateway.name(), EventKind.FAULT)
-                .word(isPowerLost ? Fault.POWER_LOST : Fault.KILLED));
-        gateway.kill();
-        if (isPowerLost) {
-            gateway.disk().losePower(chance);
-        }
-        agenda.after(downNs, gateway::start);
-    }
-
-    private void loseDirectory(final long downNs) {
-        history.add(Event.at(agenda.nowNs(), gateway.name(), EventKind.FAULT).word(Fault.DIRECTORY_LOST));
-        gateway.kill();
-        tally.count(gateway.loseDirectory() ? FaultKind.DIRECTORY_RESTORED : FaultKind.DIRECTORY_LOST);
-        agenda.after(downNs, gateway::start);
-    }
-
     private List<Actor> processes() {
         final List<Actor> all = new ArrayList<>(clients);
-        all.add(gateway);
+        all.addAll(gateway.processes());
         all.addAll(cluster.nodes());
         return all;
     }
@@ -360,6 +372,10 @@ public final class Simulation {
         if (gateway.failure() != null) {
             return gateway.failure();
         }
+        final String unsettled = gateway.unsettled();
+        if (unsettled != null) {
+            return unsettled;
+        }
         return cluster.isAgreed()
                 ? cluster.mistimed()
                 : "two nodes of the sequencer came to different states by the same log";
@@ -367,7 +383,7 @@ public final class Simulation {
 
     private void readJournal() {
         final Map<Integer, String> names = new HashMap<>();
-        JournalContents.read(gateway.disk(), record -> {
+        gateway.readJournal(record -> {
             if (record.kind() == RecordView.Kind.FENCE_RAISED) {
                 names.put(
                         record.handle(),

@@ -26,12 +26,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ControlsTest {
     private static final List<Finding> FINDINGS = new ArrayList<>();
-    private static final Set<Long> SOUND = new HashSet<>();
+    private static final Set<String> SOUND = new HashSet<>();
     private static final BiFunction<Long, String, List<String>> SHIPPED = probe(new PatchedClasses(List.of()));
 
     static Stream<Control> faults() {
-
-        return TestForm.sample(Controls.ALL, 0, 6).stream();
+        return Stream.concat(TestForm.sample(Controls.ALL, 0, 6).stream(), ReplicationControls.ALL.stream());
     }
 
     @ParameterizedTest(name = "{0}")
@@ -44,7 +43,7 @@ class ControlsTest {
         final long seed = firstBroken(control, patched, others);
 
         assertEquals(List.of(), classes.unplanted(), "a class that no world needs");
-        final List<String> told = patched.apply(seed, Probe.SHRINK);
+        final List<String> told = patched.apply(seed, control.ask(Probe.SHRINK));
         final Finding finding = new Finding(
                 control,
                 told.get(0),
@@ -58,8 +57,9 @@ class ControlsTest {
         assertEquals(control.property(), told.get(4), "what the shrunk list breaks");
         assertTrue(finding.shrunk() <= finding.whole(), () -> "longer than the whole: " + finding);
         for (long sound = control.from(); sound <= seed; sound++) {
-            if (SOUND.add(sound)) {
-                assertEquals(List.of(), SHIPPED.apply(sound, Probe.JUDGE), "without the fault, seed " + sound);
+            if (SOUND.add(control.ask(Probe.JUDGE) + sound)) {
+                assertEquals(
+                        List.of(), SHIPPED.apply(sound, control.ask(Probe.JUDGE)), "without the fault, seed " + sound);
             }
         }
     }
@@ -68,7 +68,7 @@ class ControlsTest {
     private static long firstBroken(
             final Control control, final BiFunction<Long, String, List<String>> patched, final List<String> others) {
         for (long seed = control.from(); seed < control.from() + control.bound(); seed++) {
-            final List<String> told = patched.apply(seed, Probe.JUDGE);
+            final List<String> told = patched.apply(seed, control.ask(Probe.JUDGE));
             if (!told.isEmpty() && told.get(0).equals(control.property())) {
                 return seed;
             }

@@ -1,6 +1,7 @@
 package io.fencegate.verification.control;
 
 import io.fencegate.verification.simulator.plan.Plan;
+import io.fencegate.verification.simulator.plan.ReplicatedPlans;
 import io.fencegate.verification.simulator.seeds.BreachReport;
 import io.fencegate.verification.simulator.seeds.Judgement;
 import io.fencegate.verification.simulator.seeds.Shrinker;
@@ -21,6 +22,9 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
     /** Tells what people are told. */
     static final String REPORT = "report";
 
+    /** Precedes a question about a replicated gateway. */
+    static final String REPLICATED = "replicated ";
+
     private static final int SHRINK_RUNS_MAX = 40;
 
     /** Made by name, in a loader of its own. */
@@ -28,13 +32,14 @@ public final class Probe implements BiFunction<Long, String, List<String>> {
 
     @Override
     public List<String> apply(final Long seed, final String question) {
-        final Judgement judgement = Judgement.of(Plan.of(seed));
+        final Judgement judgement =
+                Judgement.of(question.startsWith(REPLICATED) ? ReplicatedPlans.of(seed) : Plan.of(seed));
         if (judgement.breach() == null) {
             return List.of();
         }
         final String property = judgement.breach().property();
         final String sentence = judgement.breach().sentence();
-        return switch (question) {
+        return switch (question.replace(REPLICATED, "")) {
             case JUDGE -> List.of(property, sentence);
             case REPORT -> BreachReport.of(judgement);
             case SHRINK -> {

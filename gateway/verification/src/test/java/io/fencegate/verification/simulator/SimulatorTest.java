@@ -13,7 +13,6 @@ import io.fencegate.verification.simulator.seeds.BreachReport;
 import io.fencegate.verification.simulator.seeds.Judgement;
 import io.fencegate.verification.simulator.seeds.SeedRun;
 import io.fencegate.verification.simulator.world.FaultKind;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -25,12 +24,12 @@ class SimulatorTest {
     private static final long TIME_MAX_MS = 240_000;
 
     /** Faults that hit so many of these worlds that none of them may be missing. */
-    private static final Set<FaultKind> FAULTS = EnumSet.allOf(FaultKind.class);
+    private static final Set<FaultKind> FAULTS = FaultKind.of(false);
 
     @Test
     @Timeout(300)
     void everyPropertyHoldsInTheWorldsOfManySeeds() throws InterruptedException {
-        final SeedRun run = new SeedRun(1, SEEDS);
+        final SeedRun run = new SeedRun(Plan::of, 1, SEEDS);
         run.start(Runtime.getRuntime().availableProcessors());
 
         assertTrue(

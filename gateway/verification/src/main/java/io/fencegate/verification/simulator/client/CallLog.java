@@ -186,6 +186,10 @@ final class CallLog {
         history.add(event(EventKind.READ_CALLED).op(ops).resource(resource));
     }
 
+    boolean hasPendingReads() {
+        return !reads.isEmpty();
+    }
+
     void onRead(final Reply reply) {
         final Read read = reads.remove(reply.correlationId());
         if (read != null) {

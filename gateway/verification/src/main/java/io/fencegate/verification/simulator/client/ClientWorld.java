@@ -14,7 +14,7 @@ import java.util.List;
  * @param agenda of the world
  * @param network of the world
  * @param nodes of the sequencer
- * @param gateway that stores
+ * @param gateways the single gateway, or the members of a replicated one
  * @param history that calls are written into
  * @param tally of what went wrong
  * @param times of calls
@@ -24,7 +24,7 @@ public record ClientWorld(
         Agenda agenda,
         Network network,
         List<? extends Actor> nodes,
-        Actor gateway,
+        List<? extends Actor> gateways,
         History history,
         FaultTally tally,
         CallTimes times,

@@ -17,13 +17,15 @@ import io.fencegate.verification.simulator.gateway.Request;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Network;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
  * A client's session with the gateway, as the library's has it: a hello, then requests and their answers in order; begun
- * anew after a pause when it is lost.
+ * anew after a pause when it is lost. With a replicated gateway it tries the next member when it is refused or gets no
+ * response, and pauses after each round.
  *
  * <p>One thread.
  */
@@ -32,10 +34,11 @@ final class GatewayPort implements SessionPort {
     private static final int PAYLOAD_LENGTH_MAX = 1024;
 
     private final Actor client;
-    private final Actor gateway;
+    private final List<? extends Actor> gateways;
     private final Network network;
     private final long clientId;
     private final RetryTimer helloTimer;
+    private final RetryTimer readTimer;
     private final Backoff backoff;
     private final CallLog calls;
     private final Map<Long, WriterSession> writerByOpen = new HashMap<>();
@@ -49,17 +52,20 @@ final class GatewayPort implements SessionPort {
     private long number;
     private long correlationId;
     private long sentNs;
+    private int member;
+    private boolean isReadTimed;
 
     GatewayPort(
             final Actor client,
-            final Actor gateway,
+            final List<? extends Actor> gateways,
             final Network network,
             final long clientId,
             final CallTimes times,
             final Jitter jitter,
             final CallLog calls) {
         this.client = client;
-        this.gateway = gateway;
+        this.gateways = gateways;
+        this.readTimer = times.newRetryTimer();
         this.network = network;
         this.clientId = clientId;
         this.helloTimer = times.newRetryTimer();
@@ -71,11 +77,14 @@ final class GatewayPort implements SessionPort {
         if (isLost) {
             isLost = false;
             connection = null;
-            backoff.onFailure(nowNs);
+            member = (member + 1) % gateways.size();
+            if (member == 0) {
+                backoff.onFailure(nowNs);
+            }
         }
         if (connection == null) {
             if (isNeeded && backoff.mayTry(nowNs)) {
-                connection = new Connection(network, client, gateway);
+                connection = new Connection(network, client, gateways.get(member));
                 number++;
                 correlationId = 1;
                 helloTimer.start(nowNs);
@@ -84,6 +93,8 @@ final class GatewayPort implements SessionPort {
             }
         } else if (!isActive && helloTimer.isExpired(nowNs)) {
             lose("timedOut=Hello");
+        } else if (isReadOverdue(nowNs)) {
+            lose("timedOut=Read");
         } else if (isActive && nowNs - sentNs > KEEP_ALIVE_NS) {
             sentNs = nowNs;
             connection.requests().send(Request.of(Request.Kind.KEEP_ALIVE, connection, clientId));
@@ -91,6 +102,16 @@ final class GatewayPort implements SessionPort {
         if (isActive && isServed) {
             backoff.onSuccess();
         }
+    }
+
+    /** A deposed leader leaves reads unanswered, and another member may do better. */
+    private boolean isReadOverdue(final long nowNs) {
+        final boolean isWaiting = gateways.size() > 1 && calls.hasPendingReads();
+        if (isWaiting && !isReadTimed) {
+            readTimer.start(nowNs);
+        }
+        isReadTimed = isWaiting;
+        return isWaiting && readTimer.isExpired(nowNs);
     }
 
     /** An answer has come. */
@@ -110,7 +131,10 @@ final class GatewayPort implements SessionPort {
             case OPEN_REFUSED -> onOpenRefused(reply);
             case WRITE_ACCEPTED -> onWriteAccepted(reply);
             case WRITE_REFUSED -> onWriteRefused(reply);
-            case LAST_RECORD -> calls.onRead(reply);
+            case LAST_RECORD -> {
+                isReadTimed = false;
+                calls.onRead(reply);
+            }
             case REQUEST_REFUSED -> {
                 if (!isActive || !calls.onReadRefused(reply)) {
                     lose("refused=" + reply.verdict());

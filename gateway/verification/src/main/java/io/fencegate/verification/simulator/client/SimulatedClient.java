@@ -81,7 +81,7 @@ public final class SimulatedClient extends Actor {
         if ((clientId & 2) != 0) {
             sequencer.identifyAs(clientId, name);
         }
-        this.gateway = new GatewayPort(this, world.gateway(), world.network(), clientId, times, jitter, calls);
+        this.gateway = new GatewayPort(this, world.gateways(), world.network(), clientId, times, jitter, calls);
         this.operator = new Operator(clientId, calls, requestIds, world.tally(), this::beginIfUp);
         this.desk = new WriterDesk(gateway, calls, chance, clientId);
         this.healing = new Healing(calls, requestIds, chance.of("healing").once(HEALING_PERCENT));

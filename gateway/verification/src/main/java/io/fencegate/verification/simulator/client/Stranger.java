@@ -20,6 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>One thread.
  */
 public final class Stranger extends Actor {
+    private static final long LOWEST_TOKEN = 1;
+    private static final int UNOPENED_WRITES = 8;
+
     private final ClientWorld world;
     private final Chance chance;
     private final long clientId;
@@ -29,6 +32,8 @@ public final class Stranger extends Actor {
     private Connection connection;
     private boolean isLurking;
     private boolean isWelcome;
+    private long helloClientId;
+    private int member;
 
     /**
      * A stranger that is silent yet.
@@ -62,6 +67,15 @@ public final class Stranger extends Actor {
                 0,
                 null));
         wake(0);
+    }
+
+    /** Sends writes under the lowest token, without an open. Their refusals make the journal grow. */
+    public void writeWithoutOpen() {
+        hello(clientId);
+        for (int sequence = 1; sequence <= UNOPENED_WRITES; sequence++) {
+            unsaid.add(new Request(
+                    Request.Kind.WRITE, connection, 0, clientId, null, LOWEST_TOKEN, 0, 0, sequence, 0, new byte[0]));
+        }
     }
 
     /** Waits for the next grant that it overhears, to open with its seal before its holder does. */
@@ -108,8 +122,15 @@ public final class Stranger extends Actor {
         unsaid.clear();
         isLurking = false;
         isWelcome = false;
-        connection = new Connection(world.network(), this, world.gateway());
-        connection.requests().send(Request.of(Request.Kind.HELLO, connection, asClient));
+        helloClientId = asClient;
+        connect(0);
+    }
+
+    private void connect(final int toMember) {
+        member = toMember;
+        connection = new Connection(world.network(), this, world.gateways().get(member));
+        connection.requests().send(Request.of(Request.Kind.HELLO, connection, helloClientId));
+        unsaid.replaceAll(request -> request.over(connection));
     }
 
     @Override
@@ -126,14 +147,20 @@ public final class Stranger extends Actor {
     protected void turn() {
         Object message = take();
         while (message != null) {
-            if (message instanceof Reply reply
-                    && reply.connection() == connection
-                    && reply.kind() == AnswerKind.WELCOME) {
-                isWelcome = true;
-                unsaid.forEach(connection.requests()::send);
-                unsaid.clear();
+            if (message instanceof Reply reply && reply.connection() == connection) {
+                onReply(reply);
             }
             message = take();
+        }
+    }
+
+    private void onReply(final Reply reply) {
+        if (reply.kind() == AnswerKind.WELCOME) {
+            isWelcome = true;
+            unsaid.forEach(connection.requests()::send);
+            unsaid.clear();
+        } else if (!isWelcome && member + 1 < world.gateways().size()) {
+            connect(member + 1);
         }
     }
 }

@@ -4,7 +4,8 @@ package io.fencegate.verification.simulator.disk;
 public final class ProcessDiedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ProcessDiedException() {
+    /** Creates the exception, without a stack trace. */
+    public ProcessDiedException() {
         super("the process died", null, false, false);
     }
 }

@@ -18,12 +18,12 @@ final class SimulatedCaller implements Caller {
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private final OpenRequest open = new OpenRequest();
     private final WriteRequest write = new WriteRequest();
-    private final SimulatedGateway gateway;
+    private final FrontEnd frontEnd;
     private final Connection connection;
     private final Session session;
 
-    SimulatedCaller(final SimulatedGateway gateway, final Connection connection, final Session session) {
-        this.gateway = gateway;
+    SimulatedCaller(final FrontEnd frontEnd, final Connection connection, final Session session) {
+        this.frontEnd = frontEnd;
         this.connection = connection;
         this.session = session;
     }
@@ -48,12 +48,12 @@ final class SimulatedCaller implements Caller {
     @Override
     public int poll(final int limit, final Intake intake) {
         int count = 0;
-        while (count < Math.min(limit, gateway.requestsPerTurn())
+        while (count < Math.min(limit, frontEnd.requestsPerTurn())
                 && session.isRead()
                 && !requests.isEmpty()
                 && intake.takes(templateId(requests.peek()))) {
-            gateway.serves(requests.peek());
-            dispatch(requests.poll(), gateway.requests());
+            frontEnd.serves(requests.peek());
+            dispatch(requests.poll(), frontEnd.requests());
             count++;
         }
         return count;
@@ -98,11 +98,11 @@ final class SimulatedCaller implements Caller {
 
     @Override
     public void turnTo() {
-        gateway.turnTo(this);
+        frontEnd.turnTo(this);
     }
 
     @Override
     public void onEnd(final SessionEnd reason) {
-        gateway.onEnded(this);
+        frontEnd.onEnded(this);
     }
 }

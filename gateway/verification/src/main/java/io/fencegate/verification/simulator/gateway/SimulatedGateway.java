@@ -3,17 +3,9 @@ package io.fencegate.verification.simulator.gateway;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.LineDuty;
-import io.fencegate.storage.flow.LineLaw;
-import io.fencegate.storage.flow.RecoveringLaw;
-import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.flow.ServingLaw;
-import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerKind;
-import io.fencegate.storage.session.Outlet;
-import io.fencegate.storage.session.Session;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
@@ -28,13 +20,8 @@ import io.fencegate.verification.simulator.world.Agenda;
 import io.fencegate.verification.simulator.world.Chance;
 import io.fencegate.verification.simulator.world.FaultKind;
 import io.fencegate.verification.simulator.world.FaultTally;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -46,7 +33,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SimulatedGateway extends Actor {
     private static final long TURN_NS = 50_000_000L;
     private static final int NAME_BYTES_MAX = 4096;
-    private static final int OVERHEARD_MAX = 64;
     private static final int CHECKPOINT_PERCENT = 2;
     private static final int POWER_LOSS_PERCENT = 40;
 
@@ -55,9 +41,7 @@ public final class SimulatedGateway extends Actor {
     private final Chance chance;
     private final FaultTally tally;
     private final History history;
-    private final Map<Connection, SimulatedCaller> callers = new LinkedHashMap<>();
-    private final Set<Connection> ended = new HashSet<>();
-    private final ArrayDeque<Request> overheard = new ArrayDeque<>();
+    private final FrontEnd frontEnd;
     private final List<String> names = new ArrayList<>();
     private SimulatedDisk disk;
     private SimulatedDisk backup;
@@ -65,10 +49,7 @@ public final class SimulatedGateway extends Actor {
     private long floorTold;
     private OffHeapFenceTable fences;
     private JournalWriter journal;
-    private LineDuty duty;
     private Sealer sealer;
-    private SimulatedCaller turnedTo;
-    private Request served;
     private boolean isSyncing;
     private boolean isServing;
     private int stepsToLive = Integer.MAX_VALUE;
@@ -96,6 +77,7 @@ public final class SimulatedGateway extends Actor {
         this.tally = tally;
         this.history = history;
         this.disk = new SimulatedDisk(chance.bits());
+        frontEnd = new FrontEnd(settings, chance, new Hosting());
     }
 
     /** Somebody copies its directory. */
@@ -127,7 +109,7 @@ public final class SimulatedGateway extends Actor {
 
     /** Requests that somebody may have overheard. @return the latest ones */
     public List<Request> overheard() {
-        return List.copyOf(overheard);
+        return frontEnd.overheard();
     }
 
     /** Looks which keys there are; its next start does so by itself. */
@@ -151,9 +133,7 @@ public final class SimulatedGateway extends Actor {
     protected void onStart() {
         fences = new OffHeapFenceTable(settings.resourcesMax(), NAME_BYTES_MAX, settings.payloadLengthMax(), 1);
         names.clear();
-        final Tally verdicts = new UncountedVerdicts();
-        final LineLaw law = new RecoveringLaw(this::send, verdicts);
-        duty = new LineDuty(law, verdicts, clockNs());
+        frontEnd.start(clockNs());
         isServing = false;
         isSyncing = false;
         journal = new JournalWriter(disk, settings.disk(), new Writing());
@@ -183,8 +163,8 @@ public final class SimulatedGateway extends Actor {
         sealer = Sealer.of(settings.keys().read());
         final LawParts parts =
                 new LawParts(fences, sealer, journal, journal, settings.disk().isSyncedFirst());
-        final LineLaw law = new ServingLaw(parts, settings.sessions(), this::send, new UncountedVerdicts());
-        duty.law(law, clockNs());
+        frontEnd.serve(
+                new ServingLaw(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()), clockNs());
         isServing = true;
         wake(0);
     }
@@ -208,10 +188,7 @@ public final class SimulatedGateway extends Actor {
 
     @Override
     protected void onKilled() {
-        callers.values().forEach(caller -> caller.connection().refuse());
-        ended.addAll(callers.keySet());
-        callers.clear();
-        turnedTo = null;
+        frontEnd.onKilled();
         fences.close();
         journal = null;
     }
@@ -220,15 +197,11 @@ public final class SimulatedGateway extends Actor {
     protected void turn() {
         Object message = take();
         while (message != null) {
-            onRequest((Request) message);
+            frontEnd.onRequest((Request) message, clockNs());
             message = take();
         }
         try {
-            duty.beginTurn(clockNs(), clockNs());
-            duty.serve();
-            if (duty.isTendingDue()) {
-                duty.tendSessions();
-            }
+            frontEnd.doWork(clockNs());
             if (isServing && chance.once(CHECKPOINT_PERCENT)) {
                 writeCheckpoint();
             }
@@ -238,11 +211,7 @@ public final class SimulatedGateway extends Actor {
             return;
         }
         syncIfDue();
-        boolean hasMore = false;
-        for (final SimulatedCaller caller : callers.values()) {
-            hasMore |= caller.hasRequests() && caller.session().isRead();
-        }
-        wake(hasMore ? chance.between(1_000, 100_000) : TURN_NS);
+        wake(frontEnd.hasRequests() ? chance.between(1_000, 100_000) : TURN_NS);
     }
 
     private void writeCheckpoint() {
@@ -252,24 +221,6 @@ public final class SimulatedGateway extends Actor {
             tally.count(FaultKind.CHECKPOINT_BROKEN);
             throw died;
         }
-    }
-
-    private void onRequest(final Request request) {
-        final Connection connection = request.connection();
-        if (ended.contains(connection)) {
-            return;
-        }
-        if (overheard.size() == OVERHEARD_MAX) {
-            overheard.poll();
-        }
-        overheard.add(request);
-        SimulatedCaller caller = callers.get(connection);
-        if (caller == null) {
-            caller = new SimulatedCaller(this, connection, new Session(settings.sessions(), clockNs()));
-            callers.put(connection, caller);
-            duty.admit(caller);
-        }
-        caller.add(request);
     }
 
     private void syncIfDue() {
@@ -286,51 +237,30 @@ public final class SimulatedGateway extends Actor {
         });
     }
 
-    // ---- its line ----
-
-    int requestsPerTurn() {
-        return settings.requestsPerTurn();
+    private EventBuilder event(final EventKind kind) {
+        return Event.at(nowNs(), name(), kind);
     }
 
-    RequestHandler requests() {
-        return duty.requests();
-    }
-
-    void serves(final Request request) {
-        served = request;
-    }
-
-    void turnTo(final SimulatedCaller caller) {
-        turnedTo = caller;
-    }
-
-    void onEnded(final SimulatedCaller caller) {
-        callers.remove(caller.connection());
-        ended.add(caller.connection());
-        caller.connection().refuse();
-    }
-
-    private Outlet.Result send(final Session session, final Answer answer, final long durablePosition) {
-        if (chance.once(settings.blockedPercent())) {
-            return Outlet.Result.BLOCKED;
+    /** What the front end needs from this process. */
+    private final class Hosting implements FrontEnd.Host {
+        @Override
+        public long journalId() {
+            return disk.journalId();
         }
-        final Connection connection = turnedTo.connection();
-        final Reply reply = answer.kind() == AnswerKind.WELCOME
-                ? Reply.welcome(connection, answer, session, disk.journalId(), journal.generation())
-                : Reply.of(connection, answer);
-        connection.replies().send(reply);
-        if (answer.kind() == AnswerKind.OPENED) {
+
+        @Override
+        public long generation() {
+            return journal.generation();
+        }
+
+        @Override
+        public void onOpened(final Answer answer) {
             history.add(event(EventKind.OPEN_ANSWERED)
                     .resource(names.get(answer.handle()))
                     .clientId(answer.clientId())
                     .token(answer.token())
                     .sequence(answer.sequenceLast()));
         }
-        return Outlet.Result.SENT;
-    }
-
-    private EventBuilder event(final EventKind kind) {
-        return Event.at(nowNs(), name(), kind);
     }
 
     /** What is written is noted. */
@@ -360,6 +290,7 @@ public final class SimulatedGateway extends Actor {
 
         @Override
         public void onOpenTaken() {
+            final Request served = frontEnd.served();
             history.add(event(EventKind.OPEN_TAKEN)
                     .resource(served.resource())
                     .token(served.token())

@@ -93,7 +93,7 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
         }
     }
 
-    private static long amount(final StimulusKind kind, final Chance chance) {
+    static long amount(final StimulusKind kind, final Chance chance) {
         return switch (kind) {
             case WRITE -> chance.between(1, 12);
             case ACQUIRE -> chance.once(60) ? chance.between(500, 8000) : 0;

@@ -63,7 +63,30 @@ public enum StimulusKind {
     /** The gateway's directory is copied. Drawn by itself. */
     BACK_UP(false, 0),
     /** The gateway's directory is lost, or the last copy of it takes its place. Drawn by itself. */
-    LOSE_DIRECTORY(true, 0);
+    LOSE_DIRECTORY(true, 0),
+
+    // Only ReplicatedPlans draws the following kinds.
+
+    /** Every client writes and reads every resource, several times in quick succession. */
+    BURST(false, 0),
+    /** The gateway's members take a snapshot, and purge their logs. */
+    SNAPSHOT_MEMBERS(false, 0),
+    /** All members are killed, or lose power. */
+    KILL_MEMBERS(false, 0),
+    /** The leader is cut off from the other members, but not from clients. */
+    ISOLATE_LEADER(false, 0),
+    /** The leader receives from the other members, but cannot send to them. */
+    MUTE_LEADER(false, 0),
+    /** The winner of the next election is muted, and the previous partition ends. */
+    MUTE_SUCCESSOR(false, 0),
+    /** Random links between members are cut. */
+    SPLIT_MEMBERS(false, 0),
+    /** The log applies back pressure to the leader. */
+    STALL_LOG(false, 0),
+    /** The leader loses its session with the log. */
+    LOSE_LOG_SESSION(false, 0),
+    /** The disk of one member, or of all, fills up. */
+    FILL_DISK(false, 0);
 
     private final boolean isFault;
     private final int weight;

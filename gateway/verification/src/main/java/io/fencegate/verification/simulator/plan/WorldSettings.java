@@ -10,6 +10,7 @@ import io.fencegate.verification.history.HistoryHeader;
 import io.fencegate.verification.history.Transport;
 import io.fencegate.verification.simulator.disk.DiskSettings;
 import io.fencegate.verification.simulator.gateway.GatewaySettings;
+import io.fencegate.verification.simulator.replica.ReplicaSettings;
 import io.fencegate.verification.simulator.sequencer.ClusterSettings;
 import io.fencegate.verification.simulator.world.Chance;
 import io.fencegate.verification.simulator.world.NetworkSettings;
@@ -25,6 +26,7 @@ import io.fencegate.verification.simulator.world.NetworkSettings;
  * @param cluster the sequencer
  * @param gateway the gateway
  * @param times of the clients' calls
+ * @param replicas the gateway's members
  */
 public record WorldSettings(
         int clients,
@@ -34,8 +36,10 @@ public record WorldSettings(
         NetworkSettings network,
         ClusterSettings cluster,
         GatewaySettings gateway,
-        CallTimes times) {
+        CallTimes times,
+        ReplicaSettings replicas) {
     private static final long MILLI_NS = 1_000_000L;
+    private static final long REPLICATED_TTL_MIN_MS = 1500;
     private static final LeaseLimits TIGHT = new LeaseLimits(2, 2, 3, 5, 2, 2, 3, 2000);
     private static final LeaseLimits WIDE = new LeaseLimits(100, 10, 50, 40, 5, 5, 16, 60_000);
     private static final String KEY = "000102030405060708090a0b0c0d0e0f";
@@ -54,7 +58,23 @@ public record WorldSettings(
                         chance.between(2000, 6000) * MILLI_NS,
                         chance.between(150, 1500) * MILLI_NS,
                         chance.between(20, 200) * MILLI_NS,
-                        chance.between(300, 2000) * MILLI_NS));
+                        chance.between(300, 2000) * MILLI_NS),
+                ReplicaSettings.SINGLE);
+    }
+
+    /** One sequencer node and fewer renewals leave most of a run's time to the gateway's members. */
+    WorldSettings with(final ReplicaSettings members) {
+        final ClusterSettings oneNode = new ClusterSettings(
+                1,
+                cluster.limits(),
+                cluster.keys(),
+                cluster.tickMs(),
+                cluster.electionNs(),
+                cluster.sessionTimeoutNs(),
+                cluster.egressRefusedPercent());
+        final long longerTtlMs = Math.max(ttlMs, REPLICATED_TTL_MIN_MS);
+        return new WorldSettings(
+                clients, resources, longerTtlMs, zombiePercent, network, oneNode, gateway, times, members);
     }
 
     private static NetworkSettings network(final Chance chance) {
@@ -131,7 +151,7 @@ public record WorldSettings(
      */
     public HistoryHeader header(final boolean isReplayed) {
         return new HistoryHeader(
-                gateway.disk().isSyncedFirst() ? Durability.DISK : Durability.PROCESS,
+                replicas.isReplicated() || gateway.disk().isSyncedFirst() ? Durability.DISK : Durability.PROCESS,
                 gateway.isSealed(),
                 network.isDatagram() || isReplayed ? Transport.DATAGRAM : Transport.STREAM);
     }

@@ -27,7 +27,9 @@ public final class BreachReport {
         lines.add("steps needed to reproduce it (" + stimuli.size() + " of " + whole + "):");
         stimuli.forEach(stimulus -> lines.add("  " + stimulus));
         lines.addAll(Timeline.of(shortest));
-        lines.add("to repeat: ./fencegate verify --from "
+        final boolean isReplicated =
+                broken.outcome().plan().settings().replicas().isReplicated();
+        lines.add("to repeat: ./fencegate verify " + (isReplicated ? "--replicated " : "") + "--from "
                 + broken.outcome().plan().seed() + " --seeds 1");
         return lines;
     }

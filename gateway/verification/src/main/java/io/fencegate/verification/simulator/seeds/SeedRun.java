@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 
 /**
  * Judges the worlds of consecutive seeds, on several threads, until all are done or one breaks a property.
@@ -18,14 +19,17 @@ public final class SeedRun {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final List<Thread> threads = new ArrayList<>();
     private final long end;
+    private final LongFunction<Plan> plans;
 
     /**
      * A run that has not begun.
      *
+     * @param plans draws the plan of a seed
      * @param from first seed
      * @param seeds how many
      */
-    public SeedRun(final long from, final long seeds) {
+    public SeedRun(final LongFunction<Plan> plans, final long from, final long seeds) {
+        this.plans = plans;
         next = new AtomicLong(from);
         end = from + seeds;
     }
@@ -44,7 +48,7 @@ public final class SeedRun {
         try {
             long seed = next.getAndIncrement();
             while (seed < end && broken.get() == null && failure.get() == null) {
-                final Judgement judgement = Judgement.of(Plan.of(seed));
+                final Judgement judgement = Judgement.of(plans.apply(seed));
                 tally.add(judgement);
                 if (judgement.breach() != null) {
                     // Of two that break at once, the lower seed is told: the same whatever the threads do.

@@ -6,6 +6,8 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.simulator.plan.Plan;
+import io.fencegate.verification.simulator.plan.ReplicatedPlans;
 import io.fencegate.verification.simulator.world.FaultKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,6 +56,9 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "SEED", defaultValue = "1", description = "The first seed. Default: 1.")
     private long from;
 
+    @Option(names = "--replicated", description = "Simulate a replicated gateway of 3 or 5 members.")
+    private boolean isReplicated;
+
     @Option(names = "--threads", paramLabel = "N", description = "Number of parallel runs. Default: one per processor.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
@@ -84,7 +89,7 @@ public final class VerifyCommand implements Callable<Integer> {
                             + "; --seeds and --threads must be at least 1, and --from plus --seeds must be below 2^63");
         }
         final long beginNs = System.nanoTime();
-        final SeedRun run = new SeedRun(from, seeds);
+        final SeedRun run = new SeedRun(this::plan, from, seeds);
         run.start(threads);
         while (!run.await(PROGRESS_MS)) {
             terminal.say(rate(run.tally(), beginNs));
@@ -94,6 +99,10 @@ public final class VerifyCommand implements Callable<Integer> {
         keep(broken);
         print(run.tally(), broken);
         return (broken == null ? ExitCode.DONE : ExitCode.VIOLATION).code();
+    }
+
+    private Plan plan(final long seed) {
+        return isReplicated ? ReplicatedPlans.of(seed) : Plan.of(seed);
     }
 
     private String rate(final SeedTally tally, final long beginNs) {
@@ -114,9 +123,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (keep == null) {
             return;
         }
-        final Judgement kept = broken == null
-                ? Judgement.of(io.fencegate.verification.simulator.plan.Plan.of(from + seeds - 1))
-                : broken;
+        final Judgement kept = broken == null ? Judgement.of(plan(from + seeds - 1)) : broken;
         try {
             kept.outcome().history().write(keep);
         } catch (final IOException e) {
@@ -135,7 +142,7 @@ public final class VerifyCommand implements Callable<Integer> {
             for (final Property property : Property.values()) {
                 json.put("checked" + property, tally.checked(property));
             }
-            for (final FaultKind fault : FaultKind.values()) {
+            for (final FaultKind fault : FaultKind.of(isReplicated)) {
                 json.put(fault.name(), tally.faults().of(fault));
             }
             terminal.print(
@@ -149,7 +156,7 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> table(final SeedTally tally) {
+    private List<String> table(final SeedTally tally) {
         final List<String> lines = new java.util.ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
@@ -163,7 +170,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 lines.add(String.format(Locale.ROOT, "  %-36s %12d facts checked", property, tally.checked(property)));
             }
         }
-        for (final FaultKind fault : FaultKind.values()) {
+        for (final FaultKind fault : FaultKind.of(isReplicated)) {
             lines.add(String.format(
                     Locale.ROOT, "  %-36s %12d", fault.text(), tally.faults().of(fault)));
         }

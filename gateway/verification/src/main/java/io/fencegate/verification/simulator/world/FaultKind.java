@@ -1,5 +1,8 @@
 package io.fencegate.verification.simulator.world;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** What may go wrong. Immutable; any thread. */
 public enum FaultKind {
     /** A process stands still. */
@@ -67,12 +70,70 @@ public enum FaultKind {
     /** An operator sets a limit of the sequencer. */
     LIMIT_SET("limit of the sequencer set"),
     /** A client that has lost its lease goes on as if it had it. */
-    ZOMBIE_WROTE("zombie wrote on");
+    ZOMBIE_WROTE("zombie wrote on"),
+    /** A member of a replicated gateway wins an election. */
+    MEMBER_ELECTED("member elected"),
+    /** All members are killed at once. */
+    ALL_MEMBERS_KILLED("all members killed"),
+    /** A member loses unsynced records with its power. */
+    JOURNAL_TAIL_LOST("unsynced journal tail lost"),
+    /** A member loses its log and its journal. */
+    MEMBER_WIPED("member wiped"),
+    /** The leader is cut off from the other members. */
+    LEADER_ISOLATED("leader isolated"),
+    /** The leader cannot send to the other members. */
+    LEADER_MUTED("leader muted"),
+    /** Random links between members are cut. */
+    MEMBERS_SPLIT("links between members cut"),
+    /** The log refuses a batch. */
+    LOG_BACK_PRESSURE("log back pressure"),
+    /** The leader loses its session with the log. */
+    LOG_SESSION_LOST("log session lost"),
+    /** The leader has no room, because a majority is low on space. */
+    MAJORITY_LOW_ON_SPACE("majority low on space"),
+    /** A member stops, because it cannot store a committed record. */
+    MEMBER_DISK_FULL("member stopped by a full disk"),
+    /** Aeron commits by a position reported for an older term's log. */
+    COMMITTED_BY_OLD_TERM("commit by an older term's position"),
+    /** A member joins a leader after voting in a later term. */
+    OLD_LEADER_REJOINED("old leader rejoined after a vote"),
+    /** A leader steps down, because a follower has voted in a later term. */
+    STEPPED_DOWN_FOR_VOTE("leader stepped down for a vote"),
+    /** Aeron truncates entries that a member has applied. */
+    APPLIED_ENTRIES_TRUNCATED("applied entries truncated"),
+    /** A member finds that its journal does not match the log. */
+    JOURNAL_DIVERGED("journal diverged"),
+    /** A member finds that its log contradicts itself. */
+    LOG_DIVERGED("log diverged"),
+    /** A member purges the start of its log. */
+    LOG_PURGED("log purged"),
+    /** A member needs entries that are purged. */
+    LOG_OUTDATED("log outdated"),
+    /** A member copies the leader's snapshot and log. */
+    LOG_COPIED("log copied"),
+    /** A member copies a peer's journal. */
+    JOURNAL_COPIED("journal copied");
 
     private final String text;
 
     FaultKind(final String text) {
         this.text = text;
+    }
+
+    /**
+     * Returns the kinds that can occur in a run.
+     *
+     * @param isReplicated whether its gateway is replicated
+     * @return a new set
+     */
+    public static Set<FaultKind> of(final boolean isReplicated) {
+        if (!isReplicated) {
+            return EnumSet.range(PAUSED, ZOMBIE_WROTE);
+        }
+        final Set<FaultKind> kinds = EnumSet.complementOf(EnumSet.range(GATEWAY_START_BROKEN, DIRECTORY_RESTORED));
+        kinds.remove(LIMIT_SET);
+        kinds.remove(FALSE_PROOF);
+        return kinds;
     }
 
     /** What it is. @return in words */

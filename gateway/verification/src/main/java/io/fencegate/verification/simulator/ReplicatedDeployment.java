@@ -1,0 +1,127 @@
+package io.fencegate.verification.simulator;
+
+import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.verification.history.Event;
+import io.fencegate.verification.history.EventKind;
+import io.fencegate.verification.history.Fault;
+import io.fencegate.verification.history.History;
+import io.fencegate.verification.simulator.gateway.Request;
+import io.fencegate.verification.simulator.plan.Stimulus;
+import io.fencegate.verification.simulator.plan.StimulusKind;
+import io.fencegate.verification.simulator.replica.ReplicaCluster;
+import io.fencegate.verification.simulator.replica.SimulatedMember;
+import io.fencegate.verification.simulator.world.Actor;
+import io.fencegate.verification.simulator.world.Agenda;
+import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.world.FaultKind;
+import io.fencegate.verification.simulator.world.FaultTally;
+import java.util.List;
+
+/**
+ * Injects faults into a replicated gateway. The history shows them as kills, even where power or a disk is lost, so the
+ * checkers excuse no loss.
+ *
+ * <p>One thread.
+ */
+record ReplicatedDeployment(ReplicaCluster cluster, Agenda agenda, Chance chance, FaultTally tally, History history)
+        implements Deployment {
+    private static final long SUCCESSOR_SERVES_MAX_NS = 1_500_000_000L;
+
+    @Override
+    public List<? extends Actor> processes() {
+        return cluster.members();
+    }
+
+    /** Half of the faults hit the leader. */
+    @Override
+    public SimulatedMember target(final Stimulus stimulus) {
+        final List<SimulatedMember> members = cluster.members();
+        return stimulus.who() % 2 == 0 ? cluster.newestLeader() : members.get(stimulus.who() / 2 % members.size());
+    }
+
+    @Override
+    public void inject(final Stimulus stimulus) {
+        final SimulatedMember member = target(stimulus);
+        final SimulatedMember leader = cluster.newestLeader();
+        final long amount = stimulus.amount();
+        final boolean isVariant = stimulus.resource() % 2 == 0;
+        switch (stimulus.kind()) {
+            case KILL_GATEWAY, POWER_LOSS -> kill(member, stimulus.kind() == StimulusKind.POWER_LOSS, amount);
+            case KILL_GATEWAY_MIDWAY -> member.dieAfter((int) amount);
+            case KILL_MEMBERS -> killAll(isVariant, amount);
+            case LOSE_DIRECTORY -> wipe(member, amount);
+            case ISOLATE_LEADER -> cluster.links().isolate(leader.id(), amount);
+            case MUTE_LEADER -> cluster.links().mute(leader.id(), amount);
+            case MUTE_SUCCESSOR ->
+                cluster.links().muteNextLeader(isVariant ? 0 : chance.between(1, SUCCESSOR_SERVES_MAX_NS), amount);
+            case SPLIT_MEMBERS -> cluster.links().split(amount);
+            case SNAPSHOT_MEMBERS -> cluster.snapshotAndPurge();
+            case STALL_LOG -> leader.stallLog(amount);
+            case LOSE_LOG_SESSION -> leader.loseLogSession();
+            case FILL_DISK -> fillDisks(isVariant ? List.of(member) : cluster.members(), amount);
+            default -> throw new IllegalStateException("kind=" + stimulus.kind());
+        }
+    }
+
+    @Override
+    public List<Request> overheard() {
+        return cluster.newestLeader().overheard();
+    }
+
+    @Override
+    public void lookForKeys() {
+        cluster.members().forEach(SimulatedMember::lookForKeys);
+    }
+
+    @Override
+    public void heal() {
+        cluster.links().heal();
+        cluster.members().forEach(SimulatedMember::heal);
+    }
+
+    @Override
+    public String unsettled() {
+        return cluster.disagreement();
+    }
+
+    @Override
+    public String failure() {
+        // Whatever must never happen to a member is an exception, which ends the run.
+        return null;
+    }
+
+    @Override
+    public void readJournal(final RecordHandler handler) {
+        cluster.newestLeader().readJournal(handler);
+    }
+
+    private void kill(final SimulatedMember member, final boolean isPowerLost, final long downNs) {
+        if (member.isUp()) {
+            tally.count(isPowerLost ? FaultKind.GATEWAY_POWER_LOST : FaultKind.GATEWAY_KILLED);
+            history.add(Event.at(agenda.nowNs(), member.name(), EventKind.FAULT).word(Fault.KILLED));
+            member.kill();
+            if (isPowerLost) {
+                member.losePower();
+            }
+            agenda.after(downNs, member::start);
+        }
+    }
+
+    private void killAll(final boolean isPowerLost, final long downMaxNs) {
+        tally.count(FaultKind.ALL_MEMBERS_KILLED);
+        cluster.members().forEach(member -> kill(member, isPowerLost, chance.between(0, downMaxNs)));
+    }
+
+    private void wipe(final SimulatedMember member, final long downNs) {
+        if (cluster.mayLose(member)) {
+            tally.count(FaultKind.MEMBER_WIPED);
+            kill(member, false, downNs);
+            member.wipe();
+        }
+    }
+
+    /** One disk runs out at once. If all fill up, they are low on space first. */
+    private void fillDisks(final List<SimulatedMember> members, final long durationNs) {
+        members.forEach(member -> member.fillDisk(members.size() == 1 ? 0 : durationNs / 2, durationNs));
+    }
+}

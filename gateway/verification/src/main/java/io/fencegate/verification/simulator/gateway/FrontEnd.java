@@ -1,0 +1,178 @@
+package io.fencegate.verification.simulator.gateway;
+
+import io.fencegate.storage.flow.LineDuty;
+import io.fencegate.storage.flow.LineLaw;
+import io.fencegate.storage.flow.RecoveringLaw;
+import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.storage.flow.Tally;
+import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.verification.simulator.world.Chance;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The client side of a simulated gateway process: its connections and the shipped event loop. One thread. */
+public final class FrontEnd {
+    private static final int OVERHEARD_MAX = 64;
+
+    private final Map<Connection, SimulatedCaller> callers = new LinkedHashMap<>();
+    private final Set<Connection> ended = new HashSet<>();
+    private final ArrayDeque<Request> overheard = new ArrayDeque<>();
+    private final Tally verdicts = new UncountedVerdicts();
+    private final GatewaySettings settings;
+    private final Chance chance;
+    private final Host host;
+    private LineDuty duty;
+    private SimulatedCaller turnedTo;
+    private Request served;
+
+    /** The process that has this front end. */
+    public interface Host {
+        /** {@return the ID of its journal} */
+        long journalId();
+
+        /** {@return the generation of its journal} */
+        long generation();
+
+        /** Called when an OPENED has been sent. @param answer borrowed */
+        void onOpened(Answer answer);
+    }
+
+    /**
+     * Creates a front end that is not started.
+     *
+     * @param settings of the gateway
+     * @param chance decides which responses meet back pressure
+     * @param host the process
+     */
+    public FrontEnd(final GatewaySettings settings, final Chance chance, final Host host) {
+        this.settings = settings;
+        this.chance = chance;
+        this.host = host;
+    }
+
+    /** Starts an event loop that refuses sessions. @param nowNs the process's clock */
+    public void start(final long nowNs) {
+        duty = new LineDuty(new RecoveringLaw(this::send, verdicts), verdicts, nowNs);
+    }
+
+    /** Begins to serve. @param rules that decide requests @param nowNs the process's clock */
+    public void serve(final LineLaw rules, final long nowNs) {
+        duty.law(rules, nowNs);
+    }
+
+    /** Ends all sessions without their pending responses, and refuses new ones. @param nowNs the process's clock */
+    public void standBy(final long nowNs) {
+        duty.endSessions(SessionEnd.NOT_LEADER);
+        duty.law(new RecoveringLaw(this::send, verdicts), nowNs);
+    }
+
+    /** Drops all connections, because the process has died. */
+    public void onKilled() {
+        callers.values().forEach(caller -> caller.connection().refuse());
+        ended.addAll(callers.keySet());
+        callers.clear();
+        turnedTo = null;
+    }
+
+    /** Queues a request for the event loop. @param request that has arrived @param nowNs the process's clock */
+    public void onRequest(final Request request, final long nowNs) {
+        final Connection connection = request.connection();
+        if (ended.contains(connection)) {
+            return;
+        }
+        if (overheard.size() == OVERHEARD_MAX) {
+            overheard.poll();
+        }
+        overheard.add(request);
+        SimulatedCaller caller = callers.get(connection);
+        if (caller == null) {
+            caller = new SimulatedCaller(this, connection, new Session(settings.sessions(), nowNs));
+            callers.put(connection, caller);
+            duty.admit(caller);
+        }
+        caller.add(request);
+    }
+
+    /** Runs one duty cycle. @param nowNs the process's clock */
+    public void doWork(final long nowNs) {
+        duty.beginTurn(nowNs, nowNs);
+        duty.serve();
+        if (duty.isTendingDue()) {
+            duty.tendSessions();
+        }
+    }
+
+    /** {@return whether requests are waiting to be read} */
+    public boolean hasRequests() {
+        for (final SimulatedCaller caller : callers.values()) {
+            if (caller.hasRequests() && caller.session().isRead()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** {@return the latest requests, which an eavesdropper may have seen} */
+    public List<Request> overheard() {
+        return List.copyOf(overheard);
+    }
+
+    /** {@return the outlet that sends responses to the clients} */
+    public Outlet responses() {
+        return this::send;
+    }
+
+    /** {@return counters that discard their counts} */
+    public Tally verdicts() {
+        return verdicts;
+    }
+
+    Request served() {
+        return served;
+    }
+
+    int requestsPerTurn() {
+        return settings.requestsPerTurn();
+    }
+
+    RequestHandler requests() {
+        return duty.requests();
+    }
+
+    void serves(final Request request) {
+        served = request;
+    }
+
+    void turnTo(final SimulatedCaller caller) {
+        turnedTo = caller;
+    }
+
+    void onEnded(final SimulatedCaller caller) {
+        callers.remove(caller.connection());
+        ended.add(caller.connection());
+        caller.connection().refuse();
+    }
+
+    private Outlet.Result send(final Session session, final Answer answer, final long durablePosition) {
+        if (chance.once(settings.blockedPercent())) {
+            return Outlet.Result.BLOCKED;
+        }
+        final Connection connection = turnedTo.connection();
+        final Reply reply = answer.kind() == AnswerKind.WELCOME
+                ? Reply.welcome(connection, answer, session, host.journalId(), host.generation())
+                : Reply.of(connection, answer);
+        connection.replies().send(reply);
+        if (answer.kind() == AnswerKind.OPENED) {
+            host.onOpened(answer);
+        }
+        return Outlet.Result.SENT;
+    }
+}

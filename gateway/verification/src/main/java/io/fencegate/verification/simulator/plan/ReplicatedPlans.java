@@ -1,0 +1,94 @@
+package io.fencegate.verification.simulator.plan;
+
+import io.fencegate.verification.simulator.replica.ReplicaSettings;
+import io.fencegate.verification.simulator.world.Chance;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Draws the plans of a replicated gateway. Random faults rarely line up into the schedules in which Aeron commits an
+ * entry and then loses it, so most plans also get failovers under load that lead towards them.
+ *
+ * <p>Pure functions; any thread.
+ */
+public final class ReplicatedPlans {
+    private static final long SECOND_NS = 1_000_000_000L;
+    private static final int FAULT_PERCENT = 40;
+    private static final int ARGUMENT_BOUND = 1 << 16;
+
+    private ReplicatedPlans() {}
+
+    /**
+     * Draws a plan.
+     *
+     * @param seed any number
+     * @return the same plan for the same seed
+     */
+    public static Plan of(final long seed) {
+        final Chance chance = new Chance(seed).of("replicated plan");
+        final WorldSettings settings = WorldSettings.draw(chance).with(ReplicaSettings.draw(chance));
+        final List<StimulusKind> urn = new ArrayList<>();
+        for (final StimulusKind kind : StimulusKind.values()) {
+            if (!kind.isFault() || chance.once(FAULT_PERCENT)) {
+                urn.addAll(Collections.nCopies(weight(kind), kind));
+            }
+        }
+        final long endNs = chance.between(4, 12) * SECOND_NS;
+        final List<Stimulus> stimuli = new ArrayList<>();
+        for (int i = 0; i < settings.resources(); i++) {
+            stimuli.add(new Stimulus(0, StimulusKind.ACQUIRE, i, i, 0));
+        }
+        for (long i = chance.between(15, 70); i > 0; i--) {
+            stimuli.add(draw(chance.pick(urn), chance.between(0, endNs), chance));
+        }
+        for (int i = chance.below(3); i > 0; i--) {
+            addFailover(chance.between(2 * SECOND_NS, endNs), chance, stimuli);
+        }
+        stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
+        return new Plan(seed, settings, List.copyOf(stimuli));
+    }
+
+    /** The leader appends alone. Its successor may then be muted, just as the old leader is heard again. */
+    private static void addFailover(final long atNs, final Chance chance, final List<Stimulus> stimuli) {
+        stimuli.add(new Stimulus(atNs - SECOND_NS / 2, StimulusKind.BURST, 0, 0, 3));
+        stimuli.add(new Stimulus(atNs, StimulusKind.ISOLATE_LEADER, 0, 0, chance.between(2, 5) * SECOND_NS));
+        final boolean isQuiet = chance.once(30);
+        if (isQuiet) {
+            // One client moves to the successor, while the others stay with a leader that has nothing in flight.
+            stimuli.add(new Stimulus(atNs, StimulusKind.BREAK_CONNECTION, 0, 0, 0));
+        } else {
+            stimuli.add(new Stimulus(atNs, StimulusKind.BURST, 0, 0, chance.between(8, 16)));
+        }
+        if (!isQuiet && chance.once(85)) {
+            stimuli.add(draw(StimulusKind.MUTE_SUCCESSOR, atNs, chance));
+        }
+        for (int i = 1; i <= 4; i++) {
+            stimuli.add(new Stimulus(atNs + chance.between(0, 3 * SECOND_NS), StimulusKind.BURST, 0, 0, 2));
+        }
+        // Faults stop after the last stimulus.
+        stimuli.add(draw(StimulusKind.READ, atNs + 4 * SECOND_NS, chance));
+    }
+
+    private static Stimulus draw(final StimulusKind kind, final long atNs, final Chance chance) {
+        final long amount = switch (kind) {
+            case BURST -> chance.between(1, 4);
+            case ISOLATE_LEADER, MUTE_LEADER, MUTE_SUCCESSOR, SPLIT_MEMBERS, FILL_DISK ->
+                chance.between(SECOND_NS / 2, 4 * SECOND_NS);
+            default -> Plan.amount(kind, chance);
+        };
+        return new Stimulus(atNs, kind, chance.below(ARGUMENT_BOUND), chance.below(ARGUMENT_BOUND), amount);
+    }
+
+    private static int weight(final StimulusKind kind) {
+        return switch (kind) {
+            case SNAPSHOT_MEMBERS -> 14;
+            case BURST -> 8;
+            case SPLIT_MEMBERS, LOSE_DIRECTORY -> 4;
+            case ISOLATE_LEADER, MUTE_LEADER, MUTE_SUCCESSOR, STALL_LOG -> 2;
+            case KILL_MEMBERS, LOSE_LOG_SESSION, FILL_DISK -> 1;
+            default -> kind.weight();
+        };
+    }
+}

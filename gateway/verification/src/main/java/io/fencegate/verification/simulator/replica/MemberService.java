@@ -1,0 +1,202 @@
+package io.fencegate.verification.simulator.replica;
+
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.replica.log.LeaderMemory;
+import io.fencegate.replica.log.Leadership;
+import io.fencegate.replica.log.ReplicaSnapshot;
+import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.verification.simulator.gateway.FrontEnd;
+import io.fencegate.verification.simulator.gateway.GatewaySettings;
+import io.fencegate.verification.simulator.world.FaultKind;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A member's service. It connects the shipped {@link ReplicaState}, {@link LogAdapter} and {@link Leadership} to the
+ * modelled log, in the order in which the real service does.
+ *
+ * <p>One thread; lives as long as the member's process.
+ */
+final class MemberService implements AutoCloseable {
+    private static final int NAME_BYTES_MAX = 4096;
+
+    private final MemberContext context;
+    private final MemberDisk disk;
+    private final SimulatedConsensus consensus;
+    private final FrontEnd frontEnd;
+    private final OffHeapFenceTable fences;
+    private final LeaderMemory memory;
+    private final Sealer sealer;
+    private ReplicaState state;
+    private int applied;
+    private long appliedTerm = QuorumTracker.NO_TERM;
+    private long writerSession;
+    private QuorumTracker quorum;
+    private long ownSession = ReplicaSnapshot.NO_SESSION;
+    private Leadership leadership;
+    private boolean isServing;
+    private long stalledUntilNs;
+    private boolean isBackPressured;
+
+    MemberService(
+            final MemberContext context,
+            final int memberId,
+            final MemberDisk disk,
+            final SimulatedConsensus consensus,
+            final FrontEnd frontEnd) {
+        this.context = context;
+        this.disk = disk;
+        this.consensus = consensus;
+        this.frontEnd = frontEnd;
+        final GatewaySettings gateway = context.gateway();
+        sealer = Sealer.of(gateway.keys().read());
+        fences = new OffHeapFenceTable(gateway.resourcesMax(), NAME_BYTES_MAX, gateway.payloadLengthMax(), memberId);
+        memory = new LeaderMemory(
+                fences.newTwin(),
+                ThreadBuffers.get().proposals(memberId, context.settings().bufferSlack()));
+    }
+
+    static ReplicaSnapshot snapshotOf(final RaftLog log) {
+        final DirectBuffer bytes = log.newestSnapshot().bytes();
+        return ReplicaSnapshot.decode(bytes, 0, bytes.capacity());
+    }
+
+    /** Recovers the journal, and loads the newest snapshot. */
+    void open() {
+        final ReplicaSnapshot snapshot = snapshotOf(disk.log());
+        applied = disk.log().newestSnapshot().position();
+        writerSession = snapshot.writerSession();
+        state = new ReplicaState(fences, disk, disk.journal().recover(fences, sealer.hasKey()), sealer.hasKey());
+        state.restore(snapshot.point());
+    }
+
+    /** Applies what is committed, follows elections, and takes confirmations. */
+    void beforeRequests(final long nowNs) {
+        if (consensus.quorum() != quorum) {
+            resign(nowNs);
+            quorum = consensus.quorum();
+        }
+        while (applied < consensus.committed()) {
+            apply(disk.log().entries().get(applied++));
+        }
+        if (quorum == null) {
+            return;
+        }
+        if (ownSession == ReplicaSnapshot.NO_SESSION) {
+            ownSession = quorum.term() << Integer.SIZE | disk.log().end();
+            consensus.append(RaftEntry.Kind.SESSION_OPEN, ownSession, null);
+        }
+        if (leadership == null && ownSession == writerSession) {
+            leadership = newLeadership();
+        }
+        if (leadership != null && leadership.onConfirmed(quorum.confirmedPosition()) > 0) {
+            context.acknowledged().onAcknowledged(disk.journal(), leadership.acknowledgedPosition(), this::nameOf);
+            if (!isServing && leadership.acknowledgedBarrier() > 0) {
+                isServing = true;
+                frontEnd.serve(leadership.rules(), nowNs);
+            }
+        }
+    }
+
+    /** Sends what was decided to the log. Returns whether the log applied back pressure. */
+    boolean afterRequests() {
+        isBackPressured = false;
+        if (leadership != null) {
+            leadership.flush(this::tryAppend);
+        }
+        return isBackPressured;
+    }
+
+    /** Drops the leader's session and its uncommitted decisions. A member that still leads opens another. */
+    void resign(final long nowNs) {
+        if (isServing) {
+            isServing = false;
+            frontEnd.standBy(nowNs);
+        }
+        leadership = null;
+        ownSession = ReplicaSnapshot.NO_SESSION;
+    }
+
+    void stallLog(final long durationNs) {
+        stalledUntilNs = context.agenda().nowNs() + durationNs;
+    }
+
+    void lookForKeys() {
+        sealer.rekey(context.gateway().keys().read());
+    }
+
+    long appliedTerm() {
+        return appliedTerm;
+    }
+
+    boolean isServing() {
+        return isServing;
+    }
+
+    /** Whether this member leads, and a majority has confirmed its whole journal. */
+    boolean hasAcknowledgedAll() {
+        return leadership != null && leadership.acknowledgedPosition() == state.position();
+    }
+
+    String nameOf(final int handle) {
+        final UnsafeBuffer name = new UnsafeBuffer(new byte[WireLimits.NAME_LENGTH_MAX]);
+        return name.getStringWithoutLengthUtf8(0, memory.fences().copyName(handle, name, 0));
+    }
+
+    @Override
+    public void close() {
+        memory.close();
+        fences.close();
+    }
+
+    private Leadership newLeadership() {
+        return new Leadership(
+                state,
+                memory,
+                sealer,
+                context.gateway().sessions(),
+                frontEnd.responses(),
+                frontEnd.verdicts(),
+                this::isLowOnSpace);
+    }
+
+    private boolean isLowOnSpace() {
+        final boolean isLow = quorum.isLowOnSpace();
+        if (isLow) {
+            context.tally().count(FaultKind.MAJORITY_LOW_ON_SPACE);
+        }
+        return isLow;
+    }
+
+    private void apply(final RaftEntry entry) {
+        if (entry.kind() == RaftEntry.Kind.SESSION_OPEN) {
+            writerSession = entry.session();
+        } else if (entry.kind() == RaftEntry.Kind.SNAPSHOT) {
+            disk.journal().sync();
+            disk.log().addSnapshot(applied, new ReplicaSnapshot(state.logged(), writerSession).encode());
+        } else if (entry.session() == writerSession) {
+            final long barrier =
+                    ThreadBuffers.get().log().apply(state, new UnsafeBuffer(entry.bytes()), 0, entry.bytes().length);
+            appliedTerm = entry.term();
+            if (leadership != null && writerSession == ownSession) {
+                leadership.onApplied(applied, barrier);
+            }
+        }
+    }
+
+    private boolean tryAppend(final DirectBuffer buffer, final int offset, final int length) {
+        if (context.agenda().nowNs() < stalledUntilNs
+                || context.chance().once(context.settings().backPressurePercent())) {
+            context.tally().count(FaultKind.LOG_BACK_PRESSURE);
+            isBackPressured = true;
+            return false;
+        }
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        consensus.append(RaftEntry.Kind.BATCH, ownSession, bytes);
+        return true;
+    }
+}

@@ -1,0 +1,99 @@
+package io.fencegate.verification.simulator.replica;
+
+import io.fencegate.core.fence.OffHeapFenceTable;
+import io.fencegate.journal.queue.RecordAdapter;
+import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.replica.state.LogPoint;
+import io.fencegate.replica.state.ReplicaJournal;
+import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.verification.simulator.world.Chance;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** A member's journal on its disk: the encoded records, of which a prefix is synced. One thread. */
+final class SimulatedJournal {
+    static final long GENERATION = 1;
+
+    /** The record that begins the generation, which all members have copied from the first. */
+    static final LogPoint START = new LogPoint(0x6A6F_7572_6E61_6CL, 1, 0x5EED);
+
+    private final List<byte[]> records = new ArrayList<>();
+    private int synced;
+
+    long position() {
+        return START.position() + records.size();
+    }
+
+    void append(final RecordView record) {
+        final byte[] bytes = new byte[record.encoded().capacity()];
+        record.encoded().getBytes(0, bytes);
+        records.add(bytes);
+    }
+
+    void sync() {
+        synced = records.size();
+    }
+
+    /** Drops a part of the unsynced tail. Returns whether any record was lost. */
+    boolean losePower(final Chance chance) {
+        final int kept = (int) chance.between(synced, records.size());
+        final boolean isLost = kept < records.size();
+        records.subList(kept, records.size()).clear();
+        sync();
+        return isLost;
+    }
+
+    SimulatedJournal copy() {
+        final SimulatedJournal copy = new SimulatedJournal();
+        copy.records.addAll(records);
+        copy.sync();
+        return copy;
+    }
+
+    /** Reads the records after position {@code after}, up to position {@code last}. */
+    void read(final long after, final long last, final RecordHandler handler) {
+        final UnsafeBuffer buffer = ThreadBuffers.get().record();
+        final RecordAdapter adapter = new RecordAdapter();
+        final RecordView record = new RecordView();
+        for (final byte[] bytes : records.subList((int) (after - START.position()), (int) (last - START.position()))) {
+            buffer.putBytes(0, bytes);
+            adapter.decode(buffer, 0, bytes.length, record);
+            handler.onRecord(record.found(GENERATION, record.position()));
+        }
+    }
+
+    /** Rebuilds a fence table from all records, and returns the journal's end. */
+    LogPoint recover(final OffHeapFenceTable fences, final boolean hasKey) {
+        final ReplicaJournal stored = new ReplicaJournal() {
+            @Override
+            public long generation() {
+                return GENERATION;
+            }
+
+            @Override
+            public long append(final RecordView record) {
+                return record.position();
+            }
+        };
+        final ReplicaState state = new ReplicaState(fences, stored, START, hasKey);
+        state.restore(START);
+        read(START.position(), position(), state::onRecord);
+        return state.end();
+    }
+
+    /** The SHA-256 of all records, in hexadecimal. */
+    String digest() {
+        try {
+            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            records.forEach(digest::update);
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

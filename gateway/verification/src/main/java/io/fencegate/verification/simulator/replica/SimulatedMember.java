@@ -1,0 +1,279 @@
+package io.fencegate.verification.simulator.replica;
+
+import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.replica.log.ReplicaSnapshot;
+import io.fencegate.replica.state.DivergedJournalException;
+import io.fencegate.replica.state.UnfitMemberException;
+import io.fencegate.storage.session.Answer;
+import io.fencegate.verification.simulator.disk.ProcessDiedException;
+import io.fencegate.verification.simulator.gateway.FrontEnd;
+import io.fencegate.verification.simulator.gateway.Request;
+import io.fencegate.verification.simulator.world.Actor;
+import io.fencegate.verification.simulator.world.FaultKind;
+import java.util.List;
+
+/**
+ * The process of one member. It takes part in elections once it has a log and a journal, and restarts by itself when
+ * either turns out to be wrong.
+ *
+ * <p>One thread.
+ */
+public final class SimulatedMember extends Actor {
+    private static final long SYNC_INTERVAL_NS = 1_000_000_000L;
+    private static final long RETRY_MAX_NS = 30_000_000L;
+    private static final long RESTART_MAX_NS = 500_000_000L;
+
+    private final MemberContext context;
+    private final int id;
+    private final MemberDisk disk;
+    private final Seeding seeding;
+    private final FrontEnd frontEnd;
+    private SimulatedConsensus consensus;
+    private MemberService service;
+    private long openAtNs;
+    private long syncAtNs;
+
+    SimulatedMember(final MemberContext context, final int id, final List<SimulatedMember> members) {
+        super("member" + id, context.agenda());
+        this.context = context;
+        this.id = id;
+        disk = new MemberDisk(context);
+        seeding = new Seeding(context, id, disk, members);
+        frontEnd = new FrontEnd(context.gateway(), context.chance(), new Hosting());
+    }
+
+    /** {@return the member ID} */
+    public int id() {
+        return id;
+    }
+
+    /** {@return the latest requests, which an eavesdropper may have seen} */
+    public List<Request> overheard() {
+        return frontEnd.overheard();
+    }
+
+    /** Reads the key file; a start does so too. */
+    public void lookForKeys() {
+        if (isOpen()) {
+            service.lookForKeys();
+        }
+    }
+
+    /** Makes the process die in the middle of a batch. @param appends records that it still stores */
+    public void dieAfter(final int appends) {
+        disk.dieAfter(appends);
+    }
+
+    /** Drops a part of the journal's unsynced tail. The process must be down. */
+    public void losePower() {
+        if (disk.journal() != null && disk.journal().losePower(context.chance())) {
+            context.tally().count(FaultKind.JOURNAL_TAIL_LOST);
+        }
+    }
+
+    /** Deletes the log and the journal. The process must be down. */
+    public void wipe() {
+        disk.log(null);
+        disk.journal(null);
+    }
+
+    /** Makes the disk low on space. @param fullAfterNs when it is full @param durationNs when space is freed */
+    public void fillDisk(final long fullAfterNs, final long durationNs) {
+        disk.fill(fullAfterNs, durationNs);
+    }
+
+    /** Makes the log refuse this leader's entries. @param durationNs from now */
+    public void stallLog(final long durationNs) {
+        if (isOpen()) {
+            service.stallLog(durationNs);
+        }
+    }
+
+    /** Closes a leader's session with the log, without an election. */
+    public void loseLogSession() {
+        if (isLeader()) {
+            context.tally().count(FaultKind.LOG_SESSION_LOST);
+            service.resign(clockNs());
+            wake(0);
+        }
+    }
+
+    /** Ends this member's faults, and starts it if it is down. */
+    public void heal() {
+        dieAfter(Integer.MAX_VALUE);
+        fillDisk(0, 0);
+        stallLog(0);
+        start();
+        resume();
+    }
+
+    /** Reads the whole journal. @param handler of each record */
+    public void readJournal(final RecordHandler handler) {
+        disk.journal().read(SimulatedJournal.START.position(), disk.journal().position(), handler);
+    }
+
+    @Override
+    public String toString() {
+        final RaftLog log = disk.log();
+        final String raft = log == null ? "none" : log.start() + ".." + log.end() + " term=" + log.term();
+        final long position = disk.journal() == null ? 0 : disk.journal().position();
+        return name() + " open=" + isOpen() + " leader=" + isLeader() + " journal=" + position + " log=" + raft;
+    }
+
+    MemberDisk disk() {
+        return disk;
+    }
+
+    /** Whether the process is up, with a log and a journal. */
+    boolean isOpen() {
+        return service != null;
+    }
+
+    /** Whether it believes that it leads; it may have been deposed. */
+    boolean isLeader() {
+        return isOpen() && consensus.quorum() != null;
+    }
+
+    boolean isServing() {
+        return isOpen() && service.isServing();
+    }
+
+    boolean hasAcknowledgedAll() {
+        return isLeader() && service.hasAcknowledgedAll();
+    }
+
+    int committed() {
+        return consensus.committed();
+    }
+
+    /** Only once the previous snapshot is confirmed. Otherwise a majority could purge up to an entry that is lost. */
+    void takeSnapshot() {
+        if (!isLeader()) {
+            return;
+        }
+        final int confirmed = (int) consensus.quorum().confirmedPosition();
+        final List<RaftEntry> unconfirmed =
+                disk.log().entries().subList(confirmed, disk.log().end());
+        if (unconfirmed.stream().noneMatch(entry -> entry.kind() == RaftEntry.Kind.SNAPSHOT)) {
+            consensus.append(RaftEntry.Kind.SNAPSHOT, ReplicaSnapshot.NO_SESSION, null);
+            wake(0);
+        }
+    }
+
+    @Override
+    protected void onStart() {
+        frontEnd.start(clockNs());
+        openAtNs = nowNs() + context.chance().between(0, context.gateway().recoveryNs() / 4);
+    }
+
+    @Override
+    protected void onKilled() {
+        frontEnd.onKilled();
+        if (isOpen()) {
+            service.close();
+        }
+        service = null;
+        consensus = null;
+    }
+
+    @Override
+    protected void turn() {
+        try {
+            openIfDue();
+            if (takeMessages()) {
+                doWork();
+            }
+        } catch (final DivergedJournalException diverged) {
+            restart(diverged.isLogWrong() ? FaultKind.LOG_DIVERGED : FaultKind.JOURNAL_DIVERGED);
+            if (diverged.isLogWrong()) {
+                disk.log(null);
+            } else {
+                disk.journal(null);
+            }
+        } catch (final ProcessDiedException died) {
+            restart(FaultKind.GATEWAY_KILLED);
+        } catch (final UnfitMemberException unfit) {
+            if (!disk.isFull()) {
+                throw unfit;
+            }
+            restart(FaultKind.MEMBER_DISK_FULL);
+        }
+    }
+
+    private void openIfDue() {
+        if (!isOpen() && nowNs() >= openAtNs && seeding.tryComplete()) {
+            consensus = new SimulatedConsensus(context, id, disk.log(), clockNs());
+            service = new MemberService(context, id, disk, consensus, frontEnd);
+            service.open();
+        }
+    }
+
+    /** Returns whether the process still runs. */
+    private boolean takeMessages() {
+        for (Object message = take(); message != null; message = take()) {
+            if (message instanceof Request request) {
+                frontEnd.onRequest(request, clockNs());
+            } else if (isOpen()) {
+                final SimulatedConsensus.Next next = consensus.onMessage((MemberMessage) message, clockNs());
+                if (next == SimulatedConsensus.Next.RESTART) {
+                    restart(FaultKind.APPLIED_ENTRIES_TRUNCATED);
+                } else if (next == SimulatedConsensus.Next.RESEED) {
+                    restart(FaultKind.LOG_OUTDATED);
+                    disk.log(null);
+                }
+            }
+        }
+        return isUp();
+    }
+
+    private void doWork() {
+        final long nowNs = clockNs();
+        if (!isOpen()) {
+            frontEnd.doWork(nowNs);
+            wake(frontEnd.hasRequests() ? retryNs() : context.settings().heartbeatNs());
+            return;
+        }
+        consensus.poll(disk.isLowOnSpace(), nowNs);
+        service.beforeRequests(nowNs);
+        frontEnd.doWork(nowNs);
+        final boolean isBackPressured = service.afterRequests();
+        consensus.publish(service.appliedTerm(), disk.isLowOnSpace(), nowNs);
+        if (nowNs >= syncAtNs) {
+            syncAtNs = nowNs + SYNC_INTERVAL_NS;
+            disk.journal().sync();
+        }
+        if (isBackPressured) {
+            wake(retryNs());
+        } else {
+            wake(frontEnd.hasRequests() ? retryNs() / 10 : consensus.dueNs() - nowNs);
+        }
+    }
+
+    private long retryNs() {
+        return context.chance().between(RETRY_MAX_NS / 100, RETRY_MAX_NS);
+    }
+
+    private void restart(final FaultKind reason) {
+        context.tally().count(reason);
+        kill();
+        context.agenda().after(context.chance().between(1, RESTART_MAX_NS), this::start);
+    }
+
+    /** What the front end needs from this member. */
+    private final class Hosting implements FrontEnd.Host {
+        @Override
+        public long journalId() {
+            return SimulatedJournal.START.journalId();
+        }
+
+        @Override
+        public long generation() {
+            return SimulatedJournal.GENERATION;
+        }
+
+        @Override
+        public void onOpened(final Answer answer) {
+            context.acknowledged().onOpened(service.nameOf(answer.handle()), answer);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.fencegate.verification.control;
+
+import java.util.List;
+
+/** The faults that are planted in a replicated gateway. Immutable; any thread. */
+final class ReplicationControls {
+    private static final String STATE = "io.fencegate.replica.state.";
+
+    static final List<Control> ALL = List.of(
+            Control.replicated(
+                    "a write is acknowledged on Aeron's commit alone",
+                    "S5",
+                    45,
+                    300,
+                    Patch.body(STATE + "QuorumTracker", "confirmedPosition", "{ return positions[memberId]; }")),
+            Control.replicated(
+                    "a deposed leader answers reads without a barrier",
+                    "S5",
+                    45,
+                    300,
+                    Patch.body(STATE + "LeaderRules", "onRequests", "{ }")),
+            Control.replicated(
+                    "a member with a full disk drops a committed record",
+                    "STATE",
+                    45,
+                    300,
+                    Patch.call(
+                            STATE + "ReplicaState",
+                            "onRecord",
+                            "ReplicaState.apply",
+                            "{ try { $proceed($$); } catch (" + STATE + "UnfitMemberException full) { } }")));
+
+    private ReplicationControls() {}
+}

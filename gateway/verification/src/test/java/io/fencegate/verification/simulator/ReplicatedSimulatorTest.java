@@ -1,0 +1,71 @@
+package io.fencegate.verification.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.verification.TestForm;
+import io.fencegate.verification.checker.fact.Property;
+import io.fencegate.verification.simulator.plan.Plan;
+import io.fencegate.verification.simulator.plan.ReplicatedPlans;
+import io.fencegate.verification.simulator.seeds.BreachReport;
+import io.fencegate.verification.simulator.seeds.Judgement;
+import io.fencegate.verification.simulator.seeds.SeedRun;
+import io.fencegate.verification.simulator.world.FaultKind;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Every property holds for a replicated gateway, in runs that reach the schedules in which Aeron loses entries. */
+class ReplicatedSimulatorTest {
+    private static final long SEEDS = TestForm.IS_FULL ? 2000 : 300;
+    private static final long TIME_MAX_MS = 240_000;
+
+    @Test
+    @Timeout(300)
+    void everyPropertyHoldsUnderEveryFault() throws InterruptedException {
+        final SeedRun run = new SeedRun(ReplicatedPlans::of, 1, SEEDS);
+        run.start(Runtime.getRuntime().availableProcessors());
+
+        assertTrue(
+                run.await(TIME_MAX_MS),
+                () -> "seeds run in time: " + run.tally().seeds());
+        assertNull(run.broken(), () -> String.join("\n", BreachReport.of(run.broken())));
+        assertEquals(SEEDS, run.tally().seeds());
+        for (final Property property : Property.values()) {
+            assertNotEquals(0, run.tally().checked(property), () -> "never checked: " + property);
+        }
+        final Set<FaultKind> expected = FaultKind.of(true);
+        // Fewer than one seed in a thousand reaches it; Replication.tla covers it.
+        expected.remove(FaultKind.LOG_DIVERGED);
+        for (final FaultKind fault : expected) {
+            assertNotEquals(0, run.tally().faults().of(fault), () -> "never happened: " + fault.text());
+        }
+    }
+
+    @Test
+    void aSeedGivesTheSameHistoryTwice() {
+        for (long seed = 1; seed <= 10; seed++) {
+            assertEquals(
+                    Simulation.run(ReplicatedPlans.of(seed)).history().events(),
+                    Simulation.run(ReplicatedPlans.of(seed)).history().events(),
+                    "seed " + seed);
+        }
+    }
+
+    @Test
+    void clustersOfBothSizesAcknowledgeWritesWithoutFaults() {
+        final Set<Integer> sizes = new HashSet<>();
+        for (long seed = 1; seed <= 10; seed++) {
+            final Plan plan = ReplicatedPlans.of(seed).with(List.of());
+            final Judgement judgement = Judgement.of(plan);
+            assertNull(judgement.breach(), "seed " + seed);
+            assertNotEquals(0, judgement.checked(Property.S5), "seed " + seed);
+            sizes.add(plan.settings().replicas().members());
+        }
+        assertEquals(Set.of(3, 5), sizes);
+    }
+}
