@@ -48,6 +48,11 @@ final class SimulatedJournal {
         return isLost;
     }
 
+    void truncate(final long last) {
+        records.subList((int) (last - START.position()), records.size()).clear();
+        sync();
+    }
+
     SimulatedJournal copy() {
         final SimulatedJournal copy = new SimulatedJournal();
         copy.records.addAll(records);

@@ -187,6 +187,8 @@ public final class SimulatedMember extends Actor {
             restart(diverged.isLogWrong() ? FaultKind.LOG_DIVERGED : FaultKind.JOURNAL_DIVERGED);
             if (diverged.isLogWrong()) {
                 disk.log(null);
+            } else if (diverged.rewindPosition() > 0) {
+                disk.journal().truncate(diverged.rewindPosition());
             } else {
                 disk.journal(null);
             }
