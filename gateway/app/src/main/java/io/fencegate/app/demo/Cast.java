@@ -93,6 +93,12 @@ final class Cast {
         return clientA.await();
     }
 
+    /** A tries to open the resource with its old token. */
+    Facts firstHolderOpensAgain() {
+        clientA.tell(Facts.of("open"));
+        return clientA.await();
+    }
+
     /** B writes one more line. */
     Facts write(final Actor client, final String text) {
         final Facts written = client.demand(Facts.of("write").with("text", text), "accepted");

@@ -1,5 +1,6 @@
 package io.fencegate.app.demo;
 
+import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
@@ -49,6 +50,11 @@ public final class DemoCommand implements Callable<Integer> {
     private boolean unfenced;
 
     @Option(
+            names = "--replicated",
+            description = "Use three gateway members, and kill the leader and delete its data while a client writes.")
+    private boolean replicated;
+
+    @Option(
             names = "--profile",
             paramLabel = "NAME",
             description = "Profile of the demo's servers: laptop (default), pinned or server.")
@@ -65,6 +71,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (replicated && unfenced) {
+            throw new CommandException(ExitCode.USAGE, "--replicated cannot be combined with --unfenced; choose one");
+        }
         // Fails before any process starts if the profile needs cores that this host lacks.
         Pinning.of(Configuration.of(
                 Settings.all(),
@@ -73,6 +82,8 @@ public final class DemoCommand implements Callable<Integer> {
         try (Stage stage = Stage.open(keep, "fencegate-demo-")) {
             if (unfenced) {
                 new UnfencedStory(stage, timeline).play();
+            } else if (replicated) {
+                new ReplicatedScenario(stage, timeline).play();
             } else {
                 new FencedStory(stage, timeline).play();
             }
@@ -93,6 +104,8 @@ public final class DemoCommand implements Callable<Integer> {
             terminal.print("BROKEN: " + String.join("; ", timeline.broken()));
         } else if (unfenced) {
             terminal.print("A lock alone did not protect the file. The same scenario with fencing: fencegate demo");
+        } else if (replicated) {
+            terminal.print("All " + timeline.checks() + " properties held.");
         } else {
             terminal.print("All " + timeline.checks()
                     + " properties held. Without fencing the same scenario corrupts the file:"

@@ -9,13 +9,9 @@ import io.fencegate.app.process.Facts;
 import io.fencegate.app.process.Role;
 import io.fencegate.app.process.Stage;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalVerifier;
-import io.fencegate.journal.recovery.RecordView;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -24,8 +20,6 @@ import java.util.List;
  * <p>One thread.
  */
 final class FencedStory {
-    private static final int POLL_LIMIT = 256;
-
     private final Stage stage;
     private final Timeline timeline;
 
@@ -110,32 +104,16 @@ final class FencedStory {
 
     private void checkJournal(final Cast cast) {
         final Path journal = StateDirectory.journal(stage.directory());
-        final List<String> accepted = new ArrayList<>();
-        final List<String> refused = new ArrayList<>();
-        try (JournalReader reader = JournalReader.open(journal)) {
-            int count;
-            do {
-                count = reader.poll(record -> note(record, accepted, refused), POLL_LIMIT);
-            } while (count > 0);
-        }
+        final JournalContent content = JournalContent.of(journal);
         timeline.check(
-                "the journal contains exactly the acknowledged writes, in order", accepted.equals(cast.acknowledged()));
+                "the journal contains exactly the acknowledged writes, in order",
+                content.accepted().equals(cast.acknowledged()));
         timeline.check(
                 "the journal records the refused write",
-                refused.equals(List.of("STALE_TOKEN " + cast.tokenA() + " " + cast.tokenB())));
+                content.refused().equals(List.of("STALE_TOKEN " + cast.tokenA() + " " + cast.tokenB())));
         final JournalReport report = JournalVerifier.verify(journal);
         timeline.check("audit --verify passes: checksums, positions, token order and sequences", report.isIntact());
         timeline.gap();
         timeline.tell("audit", AuditReport.text(report));
-    }
-
-    private static void note(final RecordView record, final List<String> accepted, final List<String> refused) {
-        if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
-            final byte[] payload = new byte[record.bytes().capacity()];
-            record.bytes().getBytes(0, payload);
-            accepted.add(new String(payload, StandardCharsets.UTF_8));
-        } else if (record.kind() == RecordView.Kind.REQUEST_REFUSED) {
-            refused.add(Verdict.ofCode(record.verdictCode()) + " " + record.token() + " " + record.fenceToken());
-        }
     }
 }

@@ -43,7 +43,7 @@ final class MemberSettings {
         final PinnedThreads threads =
                 PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
         threading = new Threading(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
-        maintenance = MaintenanceConfig.DEFAULT
+        maintenance = MemberConfig.MAINTENANCE
                 .withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH))
                 .withLogBudget(configuration.get(Settings.GATEWAY_LOG_BUDGET));
     }

@@ -56,6 +56,8 @@ class DistributionIT {
                 "docs/walkthrough.md",
                 "CHANGELOG.md",
                 "sample/three-nodes/fencegate.properties",
+                "sample/replicated/fencegate.properties",
+                "systemd/fencegate-gateway-member@.service",
                 "systemd/fencegate-sequencer@.service")) {
             assertTrue(Files.isRegularFile(home.resolve(file)), file);
         }
