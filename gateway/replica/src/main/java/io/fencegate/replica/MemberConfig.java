@@ -152,4 +152,16 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                 new NodeConfig(ROLE, node.memberId(), node.members(), storage, node.timings(), threading, maintenance);
         return new MemberConfig(other, gateway, floor);
     }
+
+    /**
+     * Returns a copy with other timeouts.
+     *
+     * @param timings of heartbeats and elections
+     * @return the copy
+     */
+    public MemberConfig withTimings(final ClusterTimings timings) {
+        final NodeConfig other = new NodeConfig(
+                ROLE, node.memberId(), node.members(), node.storage(), timings, node.threading(), node.maintenance());
+        return new MemberConfig(other, gateway, floor);
+    }
 }

@@ -148,6 +148,16 @@ public record SequencerConfig(
     }
 
     /**
+     * Returns a copy with different timeouts.
+     *
+     * @param other the new timings
+     * @return the modified copy
+     */
+    public SequencerConfig withTimings(final SequencerTimings other) {
+        return new SequencerConfig(memberId, members, storage, other, load, leases, upkeep);
+    }
+
+    /**
      * Returns a copy with different storage settings.
      *
      * @param other the new storage settings

@@ -58,6 +58,16 @@ public record SequencerTimings(
         return of(ClusterTimings.deployed());
     }
 
+    /**
+     * Returns the timings for nodes on separate hosts, with another heartbeat timeout.
+     *
+     * @param leaderTimeoutMs the silence after which a leader is replaced, 200 to 5000
+     * @return the timings
+     */
+    public static SequencerTimings deployed(final long leaderTimeoutMs) {
+        return of(ClusterTimings.deployed(leaderTimeoutMs));
+    }
+
     /** {@return the defaults for nodes in one process, with a 2 s heartbeat timeout} */
     public static SequencerTimings embedded() {
         return of(ClusterTimings.embedded());

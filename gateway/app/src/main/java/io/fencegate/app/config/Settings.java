@@ -168,6 +168,14 @@ public final class Settings {
             "Growth of a replicated gateway's Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A member keeps about three times this much log.");
 
+    /** When a silent leader is replaced. */
+    public static final Setting<Long> CLUSTER_LEADER_TIMEOUT = new Setting<>(
+            "cluster.leader.timeout",
+            "1s",
+            Readers.durationMs(500, 5000),
+            "Silence after which gateway members, and sequencer nodes started with --node, replace their leader;"
+                    + " 500ms to 5s. Raise it on every host if a slow network or long pauses cause elections.");
+
     /** How much log a member keeps for another. */
     public static final Setting<Long> GATEWAY_LOG_BUDGET = new Setting<>(
             "gateway.log.budget",
@@ -464,6 +472,7 @@ public final class Settings {
                 GATEWAY_MEMBERS,
                 GATEWAY_SNAPSHOT_LENGTH,
                 GATEWAY_LOG_BUDGET,
+                CLUSTER_LEADER_TIMEOUT,
                 GATEWAY_CORES,
                 GATEWAY_IDLE,
                 GATEWAY_CREDENTIALS_FILE,

@@ -164,8 +164,11 @@ public final class GatewayMembers {
         while (!await(() -> member.state() == NodeState.READY, HINT_NS, assembly)) {
             if (member.state() != reported) {
                 reported = member.state();
-                terminal.say("gateway: member " + member.memberId() + " is still " + reported
-                        + "; check that the other members are running and can reach UDP ports " + own.consensusPort()
+                final String activity = reported == NodeState.SEEDING
+                        ? "is still recovering or copying its data; if that does not end,"
+                        : "is still " + reported + ";";
+                terminal.say("gateway: member " + member.memberId() + " " + activity
+                        + " check that the other members are running and can reach UDP ports " + own.consensusPort()
                         + "-" + own.archivePort() + " and TCP port " + own.archivePort() + " of " + own.host());
             }
         }

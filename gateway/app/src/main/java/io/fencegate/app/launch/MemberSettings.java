@@ -5,6 +5,7 @@ import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.ThreadsMode;
 import io.fencegate.cluster.config.ClusterThread;
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.Threading;
@@ -16,10 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** The thread and log settings of a replicated gateway's members. */
+/** The thread, timeout and log settings of a replicated gateway's members. */
 final class MemberSettings {
     private final Threading threading;
     private final MaintenanceConfig maintenance;
+    private final ClusterTimings timings;
 
     /** Throws a {@link ConfigurationException} if the settings do not fit this host, or so many members in a process. */
     MemberSettings(final Configuration configuration, final int membersHere) {
@@ -43,12 +45,13 @@ final class MemberSettings {
         final PinnedThreads threads =
                 PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
         threading = new Threading(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
+        timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
         maintenance = MemberConfig.MAINTENANCE
                 .withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH))
                 .withLogBudget(configuration.get(Settings.GATEWAY_LOG_BUDGET));
     }
 
     MemberConfig apply(final MemberConfig config) {
-        return config.withNode(config.node().storage(), threading, maintenance);
+        return config.withNode(config.node().storage(), threading, maintenance).withTimings(timings);
     }
 }

@@ -19,6 +19,7 @@ import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.SequencerInUseException;
 import io.fencegate.sequencer.SequencerNode;
+import io.fencegate.sequencer.SequencerTimings;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.StopListener;
@@ -140,6 +141,7 @@ public final class Sequencers {
             final SequencerNode launched = assembly.add(SequencerNode.launch(
                     SequencerConfig.deployed(node, members, directory.resolve("node" + node), aeronDirectory, keys)
                             .withAdmission(admission)
+                            .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
                             .withUpkeep(upkeep(configuration))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),

@@ -41,7 +41,17 @@ public record ClusterTimings(
 
     /** {@return the defaults for nodes on separate hosts, with a 1 s heartbeat timeout and a 250 ms election timeout} */
     public static ClusterTimings deployed() {
-        return new ClusterTimings(100, 1000, 250, 10_000, 10_000);
+        return deployed(1000);
+    }
+
+    /**
+     * Returns the timings for nodes on separate hosts.
+     *
+     * @param leaderTimeoutMs the silence after which a leader is replaced, 200 to 5000; a ballot takes a quarter of it
+     * @return the timings
+     */
+    public static ClusterTimings deployed(final long leaderTimeoutMs) {
+        return new ClusterTimings(100, leaderTimeoutMs, leaderTimeoutMs / 4, 10_000, 10_000);
     }
 
     /** {@return the defaults for nodes in one process, with a 2 s heartbeat timeout} */

@@ -1,0 +1,43 @@
+package io.fencegate.app.launch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.Source;
+import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.replica.MemberConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Settings reach the configuration of a gateway member. */
+class MemberSettingsTest {
+    private static final List<MemberAddress> MEMBERS = Stream.of("a", "b", "c")
+            .map(host -> MemberConfig.address(host, 13_140))
+            .toList();
+    private static final MemberConfig DEFAULTS = MemberConfig.of(0, MEMBERS, Path.of("data"), Path.of("memory"));
+
+    @Test
+    void theDefaultsAreTheLibrarys() {
+        assertEquals(DEFAULTS.node().timings(), nodeWith(Map.of()).timings());
+        assertEquals(DEFAULTS.node().maintenance(), nodeWith(Map.of()).maintenance());
+    }
+
+    @Test
+    void theTimeoutAndTheLogBudgetReachTheNode() {
+        final NodeConfig node = nodeWith(Map.of("cluster.leader.timeout", "5s", "gateway.log.budget", "8m"));
+
+        assertEquals(5000, node.timings().heartbeatTimeoutMs());
+        assertEquals(1250, node.timings().electionTimeoutMs());
+        assertEquals(8 << 20, node.maintenance().logBudget());
+    }
+
+    private static NodeConfig nodeWith(final Map<String, String> settings) {
+        final Configuration configuration = Configuration.of(Settings.all(), List.of(new Source("test", settings)));
+        return new MemberSettings(configuration, 1).apply(DEFAULTS).node();
+    }
+}
