@@ -58,6 +58,7 @@ class FailoverTest {
             awaitReplay(replay, replayed, WRITES / 20);
             cluster.wipe(leader);
             stream.join();
+            cluster.awaitNotice("member " + cluster.leader() + " is the leader");
             writer.write(payload(WRITES + 1, 1 << 16));
             awaitReplay(replay, replayed, WRITES + 1);
 

@@ -100,6 +100,7 @@ final class ReplicatedScenario {
 
     private Cast start() {
         SealKeyFile.create(StateDirectory.sealKey(stage.directory()));
+        timeline.tell("gateway", "starting " + MEMBERS + " members, which form a cluster and elect a leader");
         for (int id = 0; id < MEMBERS; id++) {
             stage.removeAtEnd(SharedMemory.of(defaults).gatewayMember(stage.directory(), id));
             members.add(launchMember(id, "member " + id, "--floor", "0"));

@@ -5,6 +5,7 @@ import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.state.QuorumTracker;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayBounds;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -19,6 +20,7 @@ import org.agrona.CloseHelper;
 final class LeaderDuty implements ReplayBounds {
     private final MemberParts parts;
     private final Replica replica;
+    private final Consumer<String> progress;
     private long term = QuorumTracker.NO_TERM;
     private LogSession session;
     private Leadership leadership;
@@ -26,9 +28,10 @@ final class LeaderDuty implements ReplayBounds {
     private volatile long acknowledgedPosition;
     private volatile boolean isServing;
 
-    LeaderDuty(final MemberParts parts, final Replica replica) {
+    LeaderDuty(final MemberParts parts, final Replica replica, final Consumer<String> progress) {
         this.parts = parts;
         this.replica = replica;
+        this.progress = progress;
     }
 
     /** Follows elections, and takes confirmations. Call it before the event loop's duty cycle. */
@@ -84,6 +87,7 @@ final class LeaderDuty implements ReplayBounds {
         if (isServing) {
             isServing = false;
             replica.agents().line().standBy();
+            progress.accept("is no longer the leader: term=" + term);
         }
         leadership = null;
         inquiryBarrier = 0;
@@ -109,6 +113,7 @@ final class LeaderDuty implements ReplayBounds {
         if (!isServing && leadership.acknowledgedBarrier() > 0) {
             replica.agents().line().lead(leadership.rules());
             isServing = true;
+            progress.accept("is the leader: term=" + term + " position=" + acknowledgedPosition);
         }
         return batches;
     }

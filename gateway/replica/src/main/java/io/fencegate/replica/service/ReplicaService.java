@@ -73,7 +73,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         this.floor = floor;
         this.progress = progress;
         replica = new Replica(parts);
-        leader = new LeaderDuty(parts, replica);
+        leader = new LeaderDuty(parts, replica, progress);
     }
 
     /** {@return whether the journal is open and clients can connect; any thread} */

@@ -155,8 +155,8 @@ public final class JournalSeeding implements AutoCloseable {
         } else {
             report(
                     isNew
-                            ? "is waiting for member 0 to create the journal"
-                            : "has no journal and is waiting for a member to copy it from");
+                            ? "is waiting for member 0 to create the journal, which needs --floor"
+                            : "has no journal and is asking the other members for one");
             LockSupport.parkNanos(RETRY_NS);
         }
     }
