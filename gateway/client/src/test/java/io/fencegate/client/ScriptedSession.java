@@ -61,7 +61,9 @@ final class ScriptedSession {
     }
 
     boolean removeIfGone(final FenceTable fences) {
-        if (!image.isClosed() && !answers.isClosed()) {
+        // Requests are read only while responses can be sent, and an image with unread requests never closes.
+        final boolean isAbandoned = image.endOfStreamPosition() != Long.MAX_VALUE && !answers.isConnected();
+        if (!image.isClosed() && !answers.isClosed() && !isAbandoned) {
             return false;
         }
         close(fences);
