@@ -37,6 +37,7 @@ final class MemberService implements AutoCloseable {
     private QuorumTracker quorum;
     private long ownSession = ReplicaSnapshot.NO_SESSION;
     private Leadership leadership;
+    private boolean hasCaughtUp;
     private boolean isServing;
     private long stalledUntilNs;
     private boolean isBackPressured;
@@ -81,6 +82,10 @@ final class MemberService implements AutoCloseable {
         }
         while (applied < consensus.committed()) {
             apply(disk.log().entries().get(applied++));
+        }
+        if (!hasCaughtUp && consensus.isFollower()) {
+            state.checkEndsWithLog();
+            hasCaughtUp = true;
         }
         if (quorum == null) {
             return;

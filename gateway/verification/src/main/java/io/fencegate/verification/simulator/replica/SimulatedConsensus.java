@@ -58,6 +58,11 @@ final class SimulatedConsensus {
         return committed;
     }
 
+    /** Whether it has joined a leader, and so knows that leader's commit position. */
+    boolean isFollower() {
+        return state == State.FOLLOWER;
+    }
+
     /** The tracker of the term in which this member leads a majority, or null. */
     QuorumTracker quorum() {
         return state == State.LEADER && leaderTerm.isReady() ? leaderTerm.tracker() : null;
