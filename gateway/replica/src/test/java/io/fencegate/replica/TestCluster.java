@@ -8,6 +8,7 @@ import io.aeron.driver.MediaDriver;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.cluster.NodeListener;
+import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.cluster.maintenance.NodeState;
@@ -40,6 +41,9 @@ import org.agrona.IoUtil;
 final class TestCluster implements NodeListener, AutoCloseable {
     static final int MEMBERS = 3;
 
+    /** Longer than shipped, so that a busy machine causes no elections of its own. */
+    private static final long LEADER_TIMEOUT_MS = 3000;
+
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     final List<String> notices = new CopyOnWriteArrayList<>();
@@ -68,6 +72,7 @@ final class TestCluster implements NodeListener, AutoCloseable {
     void start(final int member) {
         final MemberConfig config = MemberConfig.of(member, addresses, directory(member), aeronDirectory(member))
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10)))
+                .withTimings(ClusterTimings.deployed(LEADER_TIMEOUT_MS))
                 .withFloor(Floor.NONE);
         members[member] = GatewayMember.launch(settings.apply(config), this);
     }

@@ -5,6 +5,7 @@ import io.fencegate.replica.log.Leadership;
 import io.fencegate.replica.state.QuorumTracker;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayBounds;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -18,11 +19,14 @@ import org.agrona.CloseHelper;
  * <p>The service thread, except for the methods of {@link ReplayBounds}.
  */
 final class LeaderDuty implements ReplayBounds {
+    private static final long OPEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final MemberParts parts;
     private final Replica replica;
     private final Consumer<String> progress;
     private long term = QuorumTracker.NO_TERM;
     private LogSession session;
+    private long sessionBeganNs;
     private Leadership leadership;
     private long inquiryBarrier;
     private volatile long acknowledgedPosition;
@@ -38,7 +42,9 @@ final class LeaderDuty implements ReplayBounds {
     int beforeRequests(final Cluster cluster, final long writerSession, final long nowNs) {
         final long leadingTerm =
                 cluster.role() == Cluster.Role.LEADER ? parts.quorum().leadingTerm() : QuorumTracker.NO_TERM;
-        if (leadingTerm != term || session != null && session.isLost()) {
+        // A session can be closed while it connects, and is then never opened.
+        final boolean isStuck = session != null && leadership == null && nowNs - sessionBeganNs > OPEN_TIMEOUT_NS;
+        if (leadingTerm != term || isStuck || session != null && session.isLost()) {
             resign();
             term = leadingTerm;
         }
@@ -47,6 +53,7 @@ final class LeaderDuty implements ReplayBounds {
         }
         if (session == null) {
             session = new LogSession(cluster.aeron(), parts.sessions(), term);
+            sessionBeganNs = nowNs;
         }
         if (session.poll(nowNs)) {
             parts.wakeConsensus().run();
