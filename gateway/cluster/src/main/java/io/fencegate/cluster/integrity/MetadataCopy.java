@@ -60,7 +60,9 @@ public final class MetadataCopy {
      * @throws IOException if a file cannot be read or written
      */
     public void update(final long logEnd) throws IOException {
-        final Vote newVote = Vote.read(cluster);
+        final Vote found = Vote.read(cluster);
+        // A new timestamp with the old term belongs to a vote that is being written.
+        final Vote newVote = found.term() == vote.term() ? vote : found;
         final ByteBuffer original = StoredBytes.read(index);
         final List<IndexEntry> newEntries = IndexEntry.decode(original);
         if (exists && newVote.equals(vote) && newEntries.equals(entries)) {

@@ -23,8 +23,7 @@ record Vote(long term, long position, long timestamp) {
         }
         final Vote vote;
         try (NodeStateFile state = new NodeStateFile(cluster.toFile(), false, 0)) {
-            final NodeStateFile.CandidateTerm last = state.candidateTerm();
-            vote = new Vote(last.candidateTermId(), last.logPosition(), last.timestamp());
+            vote = of(state.candidateTerm());
         } catch (final RuntimeException invalid) {
             throw new CorruptFileException(file, invalid.getMessage());
         }
@@ -37,5 +36,14 @@ record Vote(long term, long position, long timestamp) {
     /** Aeron writes the term last, so a new term comes with a new timestamp. */
     boolean canFollow(final Vote earlier) {
         return term == earlier.term || term > earlier.term && timestamp != earlier.timestamp;
+    }
+
+    /** A running node may vote between two of the reads. */
+    private static Vote of(final NodeStateFile.CandidateTerm last) {
+        Vote vote;
+        do {
+            vote = new Vote(last.candidateTermId(), last.logPosition(), last.timestamp());
+        } while (vote.term != last.candidateTermId());
+        return vote;
     }
 }
