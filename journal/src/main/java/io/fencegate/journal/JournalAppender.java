@@ -128,7 +128,6 @@ public final class JournalAppender {
         return append(next().encodeRefused(refusal), false);
     }
 
-    /** The encoder, set up for the record after the last one. */
     /**
      * Appends a record that the leader of a replicated gateway has encoded.
      *
@@ -146,6 +145,7 @@ public final class JournalAppender {
         return append(length, false);
     }
 
+    /** The encoder, set up for the record after the last one. */
     private RecordEncoder next() {
         return encoder.head(position + 1, segments.syncedPosition(), timestampNs, crc);
     }
