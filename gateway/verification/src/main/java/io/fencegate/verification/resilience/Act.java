@@ -252,7 +252,7 @@ final class Act {
         finishedNs = System.nanoTime();
         final Diary a = a();
         a.order(Facts.of("write").with("resource", orders()).with("everyUs", 0));
-        Await.until("all that was offered is told", () -> Writes.of(this).untold() == 0);
+        Await.until("every offered write has a result", () -> Writes.of(this).untold() == 0);
         order(system.b(), "release", queue());
         await(a, "granted", queue());
         order(a, "release", queue());

@@ -24,7 +24,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * A client's session with the gateway, as the library's has it: a hello, then requests and their answers in order; begun
- * anew after a pause when it is lost. With a replicated gateway it tries the next member when it is refused or gets no
+ * again after a pause when it is lost. With a replicated gateway it tries the next member when it is refused or gets no
  * response, and pauses after each round.
  *
  * <p>One thread.
