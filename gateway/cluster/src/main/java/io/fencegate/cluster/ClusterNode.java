@@ -229,7 +229,9 @@ public final class ClusterNode implements AutoCloseable {
     private void start(final boolean isSettled) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
         idleStrategies = NodeIdling.of(config);
-        driver = MediaDriver.launch(idleStrategies.driver(contexts.driver(() -> onLost("media driver"))));
+        final MediaDriver.Context driverContext = idleStrategies.driver(contexts.driver(() -> onLost("media driver")));
+        hosted.configure(driverContext);
+        driver = MediaDriver.launch(driverContext);
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
         hosted.onDriverLaunched(this);
         idleStrategies.adaptTo(hosted);

@@ -2,6 +2,7 @@ package io.fencegate.cluster;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.maintenance.ServiceHooks;
 import io.fencegate.cluster.maintenance.ServiceProgress;
@@ -43,6 +44,11 @@ public interface HostedService extends ServiceHooks {
      */
     default boolean runsDriver() {
         return true;
+    }
+
+    /** Changes the media driver's context, after the node has filled it in and just before it is launched. */
+    default void configure(final MediaDriver.Context context) {
+        // The node's settings are complete.
     }
 
     /** Changes the consensus module's context, after the node has filled it in and just before it is launched. */

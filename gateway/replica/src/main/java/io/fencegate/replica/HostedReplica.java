@@ -2,17 +2,20 @@ package io.fencegate.replica;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.driver.MediaDriver;
 import io.aeron.security.AuthenticatorSupplier;
 import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.config.MemberAddress;
+import io.fencegate.cluster.driver.SoundReceiveEndpoint;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.replica.quorum.Confirmations;
 import io.fencegate.replica.quorum.QuorumState;
+import io.fencegate.replica.quorum.StaleLeaderFilter;
 import io.fencegate.replica.service.DiskWatch;
 import io.fencegate.replica.service.MemberParts;
 import io.fencegate.replica.service.OwnSessions;
@@ -28,12 +31,14 @@ final class HostedReplica implements HostedService, AutoCloseable {
     private final MemberConfig config;
     private final MemberParts parts;
     private final ReplicaService service;
+    private final StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
     private volatile boolean hasBeenReady;
 
     private HostedReplica(final MemberConfig config, final NodeListener listener) {
         this.config = config;
         final int memberId = config.node().memberId();
+        staleLeaders = new StaleLeaderFilter(config.node().members().size());
         parts = new MemberParts(
                 config.gateway(),
                 new QuorumState(),
@@ -114,6 +119,11 @@ final class HostedReplica implements HostedService, AutoCloseable {
     }
 
     @Override
+    public void configure(final MediaDriver.Context context) {
+        SoundReceiveEndpoint.filter(context, staleLeaders);
+    }
+
+    @Override
     public void configure(final ConsensusModule.Context context) {
         final List<String> endpoints =
                 MemberAddress.consensusEndpoints(config.node().members());
@@ -121,8 +131,8 @@ final class HostedReplica implements HostedService, AutoCloseable {
         context.ingressChannel("aeron:udp?term-length=64k|endpoint=localhost:0")
                 .isIpcIngressAllowed(true)
                 .egressChannel("aeron:ipc?term-length=64k")
-                .clusterTimeConsumerSupplier(consensus ->
-                        new Confirmations(consensus, endpoints, parts.disk()::isLow, parts.quorum(), doorbell::wake));
+                .clusterTimeConsumerSupplier(consensus -> new Confirmations(
+                        consensus, endpoints, staleLeaders, parts.disk()::isLow, parts.quorum(), doorbell::wake));
     }
 
     @Override

@@ -121,6 +121,10 @@ final class TestCluster implements NodeListener, AutoCloseable {
         return root.resolve("aeron" + member);
     }
 
+    String consensusEndpoint(final int member) {
+        return MemberAddress.consensusEndpoints(addresses).get(member);
+    }
+
     Path journal(final int member) {
         return MemberConfig.journalOf(directory(member));
     }
@@ -138,6 +142,12 @@ final class TestCluster implements NodeListener, AutoCloseable {
 
     void awaitReady() {
         await("all members ready", () -> running().allMatch(member -> member.state() == NodeState.READY));
+    }
+
+    void awaitEqualPositions() {
+        await(
+                "equal positions",
+                () -> running().mapToLong(GatewayMember::position).distinct().count() == 1);
     }
 
     void awaitNotice(final String part) {
@@ -158,9 +168,7 @@ final class TestCluster implements NodeListener, AutoCloseable {
     /** Waits for all members, stops them, checks that their journals are equal, and returns the accepted payloads. */
     List<String> finish() {
         awaitReady();
-        await(
-                "equal positions",
-                () -> running().mapToLong(GatewayMember::position).distinct().count() == 1);
+        awaitEqualPositions();
         stopAll();
         assertEquals(List.of(), failures);
         for (int member = 0; member < MEMBERS; member++) {

@@ -3,6 +3,7 @@ package io.fencegate.cluster.driver;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
@@ -33,6 +34,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
     private final IngressMessages ingress = new IngressMessages();
     private final TermLengths termLengths = new TermLengths();
     private final AtomicCounter dropped;
+    private MessageFilter filter;
 
     SoundReceiveEndpoint(
             final UdpChannel channel,
@@ -53,6 +55,23 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
                 ? context.receiveChannelEndpointSupplier(SoundReceiveEndpoint::new)
                 : context;
+    }
+
+    /**
+     * Adds a filter to the endpoints of a driver. It has no effect if Aeron's own settings name other endpoints.
+     *
+     * @param context of the driver, with its endpoints chosen
+     * @param filter of one stream
+     */
+    public static void filter(final MediaDriver.Context context, final MessageFilter filter) {
+        final ReceiveChannelEndpointSupplier endpoints = context.receiveChannelEndpointSupplier();
+        if (endpoints != null) {
+            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) -> {
+                final ReceiveChannelEndpoint endpoint = endpoints.newInstance(channel, dispatcher, status, concluded);
+                ((SoundReceiveEndpoint) endpoint).filter = filter;
+                return endpoint;
+            });
+        }
     }
 
     @Override
@@ -90,7 +109,26 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
             dropped.incrementRelease();
             return 0;
         }
+        if (filter != null && header.streamId() == filter.streamId()) {
+            applyFilter(buffer, length);
+        }
         return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    /** The lengths of the frames have been checked. */
+    private void applyFilter(final UnsafeBuffer buffer, final int length) {
+        int offset = 0;
+        while (length - offset > DataHeaderFlyweight.HEADER_LENGTH) {
+            final int frameLength = frameLength(buffer, offset);
+            final int flags = buffer.getByte(offset + HeaderFlyweight.FLAGS_FIELD_OFFSET);
+            if ((flags & DataHeaderFlyweight.BEGIN_AND_END_FLAGS) == DataHeaderFlyweight.BEGIN_AND_END_FLAGS) {
+                filter.onMessage(
+                        buffer,
+                        offset + DataHeaderFlyweight.HEADER_LENGTH,
+                        frameLength - DataHeaderFlyweight.HEADER_LENGTH);
+            }
+            offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
+        }
     }
 
     /**

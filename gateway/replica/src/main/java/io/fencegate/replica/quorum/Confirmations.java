@@ -39,6 +39,7 @@ public final class Confirmations implements LongConsumer {
     private final FragmentHandler onFragment = this::onFragment;
     private final ConsensusModule.Context consensus;
     private final List<String> endpoints;
+    private final StaleLeaderFilter staleLeaders;
     private final BooleanSupplier isLowOnSpace;
     private final QuorumState state;
     private final Runnable onChange;
@@ -50,6 +51,8 @@ public final class Confirmations implements LongConsumer {
     private int leaderId = NO_MEMBER;
     private long leaderTerm = QuorumTracker.NO_TERM;
     private long leaderCommit;
+    private int refuserId = NO_MEMBER;
+    private long refuserVoteTerm;
     private long checkedTerm = QuorumTracker.NO_TERM;
     private long recordingId;
     private int recordedCounterId = CountersReader.NULL_COUNTER_ID;
@@ -61,6 +64,7 @@ public final class Confirmations implements LongConsumer {
      *
      * @param consensus the context of this member's consensus module
      * @param endpoints the consensus endpoints of all members, by member ID
+     * @param staleLeaders the filter in this member's media driver
      * @param isLowOnSpace whether this member's disk is nearly full
      * @param state receives the results
      * @param onChange called after {@code state} has changed
@@ -68,11 +72,13 @@ public final class Confirmations implements LongConsumer {
     public Confirmations(
             final ConsensusModule.Context consensus,
             final List<String> endpoints,
+            final StaleLeaderFilter staleLeaders,
             final BooleanSupplier isLowOnSpace,
             final QuorumState state,
             final Runnable onChange) {
         this.consensus = consensus;
         this.endpoints = List.copyOf(endpoints);
+        this.staleLeaders = staleLeaders;
         this.isLowOnSpace = isLowOnSpace;
         this.state = state;
         this.onChange = onChange;
@@ -97,7 +103,9 @@ public final class Confirmations implements LongConsumer {
         if (isHeartbeatDue) {
             heartbeatMs = nowMs + HEARTBEAT_MS;
             connectPeers(nowMs);
+            answerStaleLeaders(nowMs);
         }
+        staleLeaders.onVoteTerm(voteTerm());
 
         subscription.poll(onFragment, FRAGMENT_LIMIT);
         if (isLeader) {
@@ -106,6 +114,10 @@ public final class Confirmations implements LongConsumer {
             follow(term, isHeartbeatDue, nowMs);
         } else {
             sentPosition = 0;
+        }
+        if (refuserId != NO_MEMBER) {
+            stepDown.abandonElection(refuserId, refuserVoteTerm, nowMs);
+            refuserId = NO_MEMBER;
         }
         if (state.update(tracker)) {
             onChange.run();
@@ -127,6 +139,21 @@ public final class Confirmations implements LongConsumer {
                 peer.isAdded(nowMs);
             }
         }
+    }
+
+    /** A leader that this member will never join has to step down, or the member would stay out for the whole term. */
+    private void answerStaleLeaders(final long nowMs) {
+        for (int member = 0; member < peers.length; member++) {
+            final long refusedTerm = staleLeaders.takeRefusedTerm(member);
+            if (refusedTerm != QuorumTracker.NO_TERM && peers[member] != null) {
+                ConfirmationDescriptor.encode(message, memberId, 0, refusedTerm, voteTerm(), 0);
+                peers[member].trySend(message, ConfirmationDescriptor.LENGTH, nowMs);
+            }
+        }
+    }
+
+    private long voteTerm() {
+        return consensus.nodeStateFile().candidateTerm().candidateTermId();
     }
 
     private void lead(final long term, final boolean isHeartbeatDue, final long nowMs) {
@@ -154,9 +181,8 @@ public final class Confirmations implements LongConsumer {
         state.onLeaderCommit(leaderCommit);
         final long recorded = hasLeadersLog(term) ? recordedPosition(isHeartbeatDue || sentPosition == 0) : 0;
         if (recorded > sentPosition || isHeartbeatDue) {
-            final long voteTerm = consensus.nodeStateFile().candidateTerm().candidateTermId();
             final int flags = isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0;
-            ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm, recorded);
+            ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
             if (peers[leaderId].trySend(message, ConfirmationDescriptor.LENGTH, nowMs)) {
                 sentPosition = recorded;
             }
@@ -202,10 +228,15 @@ public final class Confirmations implements LongConsumer {
             return;
         }
         if (!ConfirmationDescriptor.hasFlag(buffer, offset, LEADER_FLAG)) {
+            final long senderVoteTerm = ConfirmationDescriptor.voteTerm(buffer, offset);
+            if (senderVoteTerm > logTerm) {
+                refuserId = sender;
+                refuserVoteTerm = senderVoteTerm;
+            }
             tracker.onConfirmation(
                     sender,
                     logTerm,
-                    ConfirmationDescriptor.voteTerm(buffer, offset),
+                    senderVoteTerm,
                     ConfirmationDescriptor.logPosition(buffer, offset),
                     ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {

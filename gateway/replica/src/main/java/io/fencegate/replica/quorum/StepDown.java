@@ -1,6 +1,8 @@
 package io.fencegate.replica.quorum;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,8 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class StepDown {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH;
+    private static final int CANVASS_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CanvassPositionEncoder.BLOCK_LENGTH;
 
-    private final UnsafeBuffer message = new UnsafeBuffer(new byte[LENGTH]);
+    private final UnsafeBuffer message = new UnsafeBuffer(new byte[Math.max(LENGTH, CANVASS_LENGTH)]);
     private final ConsensusModule.Context consensus;
     private final PeerStream self;
 
@@ -35,5 +38,30 @@ final class StepDown {
                 .candidateMemberId(consensus.clusterMemberId())
                 .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
         self.trySend(message, LENGTH, nowMs);
+    }
+
+    /**
+     * Does the same for a winner that still waits for a majority to join it. It has no timeout and ignores vote requests,
+     * but it gives up when a member reports a log of a later term.
+     */
+    void abandonElection(final int refuserId, final long laterTerm, final long nowMs) {
+        final long state = consensus.electionStateCounter().get();
+        final boolean isWaiting =
+                state == ElectionState.LEADER_LOG_REPLICATION.code() || state == ElectionState.LEADER_READY.code();
+        if (!isWaiting || laterTerm < consensus.nodeStateFile().candidateTerm().candidateTermId()) {
+            return;
+        }
+        consensus
+                .nodeStateFile()
+                .proposeMaxCandidateTermId(
+                        laterTerm, consensus.commitPositionCounter().get(), nowMs);
+        new CanvassPositionEncoder()
+                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                .logLeadershipTermId(laterTerm)
+                .logPosition(0)
+                .leadershipTermId(laterTerm)
+                .followerMemberId(refuserId)
+                .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+        self.trySend(message, CANVASS_LENGTH, nowMs);
     }
 }

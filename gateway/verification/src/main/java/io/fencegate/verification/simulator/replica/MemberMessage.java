@@ -26,6 +26,9 @@ sealed interface MemberMessage {
         }
     }
 
+    /** A member has voted in a later term, and does not join the leader of {@code term}. */
+    record Refusal(int sender, long term, long voteTerm) implements MemberMessage {}
+
     /** A follower's report to Aeron's leader, and its confirmation for the {@code QuorumTracker}. */
     record Report(int sender, long logTerm, int logEnd, long voteTerm, int confirmed, boolean isLowOnSpace)
             implements MemberMessage {}

@@ -4,13 +4,16 @@ import io.fencegate.replica.state.QuorumTracker;
 import io.fencegate.verification.simulator.world.FaultKind;
 
 /**
- * A model of one member's Aeron consensus module. Like Aeron 1.51, and unlike Raft, it joins an old leader after voting
- * in a later term, and truncates its log by position without comparing entries.
+ * A model of one member's Aeron consensus module, behind its filter of stale leaders. Unlike Raft, it truncates its log
+ * by position without comparing entries, and joins an old leader after a later vote if the filter is too late.
  *
  * <p>One thread; lives as long as the member's process.
  */
 final class SimulatedConsensus {
     private static final int NOBODY = -1;
+
+    /** The real filter is late only if the process pauses for a whole ballot with an announcement already received. */
+    private static final int LATE_FILTER_PERCENT = 1;
 
     private final MemberContext context;
     private final RaftLog log;
@@ -84,6 +87,8 @@ final class SimulatedConsensus {
         }
         if (message instanceof MemberMessage.Report report) {
             onReport(report, nowNs);
+        } else if (message instanceof MemberMessage.Refusal refusal) {
+            onRefusal(refusal);
         } else if (message instanceof MemberMessage.Canvass canvass) {
             onCanvass(canvass, nowNs);
         } else if (message instanceof MemberMessage.VoteRequest request) {
@@ -212,9 +217,26 @@ final class SimulatedConsensus {
         }
     }
 
+    private void onRefusal(final MemberMessage.Refusal refusal) {
+        if (state == State.LEADER) {
+            leaderTerm.tracker().onConfirmation(refusal.sender(), refusal.term(), refusal.voteTerm(), 0, false);
+        }
+    }
+
     private Next onAppend(final MemberMessage.Append append, final long nowNs) {
         final boolean isInBallot = state == State.VOTED || state == State.CANDIDATE;
         if (append.term() < log.term() || isInBallot && append.term() < log.voteTerm()) {
+            return Next.CONTINUE;
+        }
+        if (state != State.FOLLOWER
+                && append.term() < log.voteTerm()
+                && !context.chance().once(LATE_FILTER_PERCENT)) {
+            context.tally().count(FaultKind.OLD_LEADER_REFUSED);
+            context.links()
+                    .send(
+                            memberId,
+                            append.sender(),
+                            new MemberMessage.Refusal(memberId, append.term(), log.voteTerm()));
             return Next.CONTINUE;
         }
         final int kept = append.term() == log.term() ? log.end() : Math.min(log.end(), append.endOf(log.term()));

@@ -95,6 +95,8 @@ public enum FaultKind {
     MEMBER_DISK_FULL("member stopped by a full disk"),
     /** Aeron commits by a position reported for an older term's log. */
     COMMITTED_BY_OLD_TERM("commit by an older term's position"),
+    /** A member refuses a leader, because it has voted in a later term. */
+    OLD_LEADER_REFUSED("old leader refused after a vote"),
     /** A member joins a leader after voting in a later term. */
     OLD_LEADER_REJOINED("old leader rejoined after a vote"),
     /** A leader steps down, because a follower has voted in a later term. */

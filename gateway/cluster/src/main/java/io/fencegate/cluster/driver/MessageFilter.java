@@ -1,0 +1,18 @@
+package io.fencegate.cluster.driver;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Sees the unfragmented messages of one stream before its subscribers do. Called by the driver's receiving thread. */
+public interface MessageFilter {
+    /** {@return the stream whose messages are filtered} */
+    int streamId();
+
+    /**
+     * Inspects a received message, which may be a retransmission.
+     *
+     * @param buffer holds the message, whose bytes may be changed
+     * @param offset of the message
+     * @param length of the message
+     */
+    void onMessage(UnsafeBuffer buffer, int offset, int length);
+}
