@@ -33,6 +33,12 @@ import org.agrona.concurrent.IdleStrategy;
  */
 final class WakingNode implements NodeIdling {
 
+    /**
+     * No client waits for a follower's service, so it applies shorter stretches of log when its sleep times out. This is
+     * well below the log's receiver window, which the service holds back.
+     */
+    private static final long FOLLOWER_LAG_MAX = 16 * 1024;
+
     private final ParkSignal archiveSignal = new ParkSignal();
     private final Doorbell consensusSignal = new Doorbell();
     private final LocalDriver driver;
@@ -132,7 +138,8 @@ final class WakingNode implements NodeIdling {
 
         consensusSignal.watchSockets(true);
         final long commitPosition = context.commitPositionCounter().get();
-        if (commitPosition != commitPositionAnnounced) {
+        final boolean isLeader = context.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
+        if (commitPosition - commitPositionAnnounced > (isLeader ? 0 : FOLLOWER_LAG_MAX)) {
             commitPositionAnnounced = commitPosition;
             serviceSignal.wake();
         }
@@ -140,7 +147,7 @@ final class WakingNode implements NodeIdling {
             archiveSignal.wake();
         }
         final int driverWork = driver.poll();
-        if (driverWork > 0 && context.clusterNodeRoleCounter().get() != Cluster.Role.LEADER.code()) {
+        if (driverWork > 0 && !isLeader) {
             // A follower's archive records the log straight from the network.
             archiveSignal.wake();
         }

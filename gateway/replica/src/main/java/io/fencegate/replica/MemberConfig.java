@@ -21,13 +21,16 @@ import java.util.stream.Collectors;
  * The configuration of a {@link GatewayMember}. Immutable; creating it opens nothing.
  *
  * @param node its place in the cluster; a member's ingress port takes requests, and the next one sends responses
- * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints and durability are
- *     replaced by the member's
+ * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints, durability and
+ *     the limit on pending responses are replaced by the member's
  * @param floor the token floor if this member creates the cluster's journal, else ignored
  */
 public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) {
     /** The number of consecutive ports of a member: requests, responses, consensus, log, catch-up and archive. */
     public static final int PORTS = 6;
+
+    /** A response waits for a replication round, so a session needs more in flight than at a single gateway. */
+    public static final int RESPONSES_PENDING_MAX = 1024;
 
     /** The names of a member's threads, counters and messages. */
     public static final ClusterRole ROLE = new ClusterRole("gateway", "gw");
@@ -55,7 +58,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                         .withRetained(journal.retainedBytes(), journal.retainedNs()),
                 Durability.DISK,
                 gateway.fences(),
-                gateway.sessions(),
+                gateway.sessions().withAnswersPendingMax(RESPONSES_PENDING_MAX),
                 gateway.threading(),
                 gateway.keys(),
                 gateway.credentials());

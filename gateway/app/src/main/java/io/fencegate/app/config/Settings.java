@@ -214,7 +214,8 @@ public final class Settings {
             Integer.toString(SessionLimits.DEFAULT.sessionsMax()),
             Readers.integer(1, GATEWAY_SESSIONS_MAX),
             "Maximum number of open client sessions at the gateway, 1 to " + GATEWAY_SESSIONS_MAX
-                    + ". Each uses up to 6 MiB of the media driver's memory and 128 KiB of the gateway's heap.");
+                    + ". Each uses up to 6 MiB of the media driver's memory and 128 KiB of the gateway's heap,"
+                    + " or 256 KiB of a member's.");
 
     /** What a gateway does before it serves. */
     public static final Setting<Integer> GATEWAY_WARM_UP = new Setting<>(

@@ -35,6 +35,9 @@ import java.util.stream.IntStream;
  * <p>The main thread.
  */
 public final class GatewayMembers {
+    /** The heap that one session of a member takes at most, in bytes. */
+    private static final long SESSION_LENGTH = 256 << 10;
+
     private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long HINT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -60,6 +63,7 @@ public final class GatewayMembers {
         settings = new MemberSettings(configuration, ids.size());
         Gateways.requireHeap(
                 configuration.get(Settings.GATEWAY_SESSIONS),
+                SESSION_LENGTH,
                 Runtime.getRuntime().maxMemory());
         ids.forEach(id -> GatewayDirectory.requireMember(configuration, directory, id));
     }

@@ -218,7 +218,11 @@ public final class Gateways {
 
     /** Who allows more sessions than usual has room for them: clients that open them all must not end the gateway. */
     static void requireHeap(final int sessions, final long heapLength) {
-        final long needed = (long) sessions * SESSION_LENGTH;
+        requireHeap(sessions, SESSION_LENGTH, heapLength);
+    }
+
+    static void requireHeap(final int sessions, final long sessionLength, final long heapLength) {
+        final long needed = sessions * sessionLength;
         if (sessions > SessionLimits.DEFAULT.sessionsMax() && needed > heapLength / 4 * 3) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -55,6 +55,17 @@ public record SessionLimits(
         return new SessionLimits(count, answersPendingMax, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
     }
 
+    /**
+     * Returns a copy with a different limit on pending responses.
+     *
+     * @param count the maximum number of pending responses per session, 1 to 65,536
+     * @return the modified copy
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public SessionLimits withAnswersPendingMax(final int count) {
+        return new SessionLimits(sessionsMax, count, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
+    }
+
     /** {@return a copy that allows only one pending response per session} */
     public SessionLimits withoutPipeline() {
         return new SessionLimits(sessionsMax, 1, sessionTimeoutNs, answerTimeoutNs, refusalsPerSecond);
