@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -60,6 +62,7 @@ public final class ClusterNode implements AutoCloseable {
     private final NodeListener listener;
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final NodeErrors errors;
+    private final JoinWatch joinWatch = new JoinWatch();
 
     private volatile long clusterId;
     private NodeContexts contexts;
@@ -284,6 +287,7 @@ public final class ClusterNode implements AutoCloseable {
                 (reason, message) ->
                         onStopped(config.memberId(), reason, "member " + config.memberId() + " " + message, null)));
         hosted.configure(context);
+        watchJoins(context);
         consensusModule = ConsensusModule.launch(context);
         container = ClusteredServiceContainer.launch(idleStrategies.service(contexts.container(
                 new FailStopService(
@@ -300,6 +304,16 @@ public final class ClusterNode implements AutoCloseable {
      */
     private static void outlastPauses(final Aeron.Context service) {
         service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
+    }
+
+    /** Aeron reports the time at the end of each duty cycle, and the service may already be listening for that. */
+    private void watchJoins(final ConsensusModule.Context context) {
+        final Function<ConsensusModule.Context, LongConsumer> hostedConsumers = context.clusterTimeConsumerSupplier();
+        context.clusterTimeConsumerSupplier(concluded -> {
+            final LongConsumer watch = nowMs ->
+                    joinWatch.onDutyCycle(concluded.electionStateCounter().get());
+            return hostedConsumers == null ? watch : watch.andThen(hostedConsumers.apply(concluded));
+        });
     }
 
     private void recordProgress() {
@@ -422,6 +436,15 @@ public final class ClusterNode implements AutoCloseable {
         @Override
         public void onTick() {
             recordProgress();
+            if (joinWatch.isStuck(contexts.clock().time())) {
+                onStopped(
+                        config.memberId(),
+                        Reason.RESTART_REQUIRED,
+                        "the " + config.role().name()
+                                + " node waits for a leader's log that has closed, and must be restarted: member="
+                                + config.memberId(),
+                        null);
+            }
         }
 
         @Override
