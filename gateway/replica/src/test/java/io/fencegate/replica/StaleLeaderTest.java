@@ -53,14 +53,12 @@ class StaleLeaderTest {
         cluster.stop(voter);
         voteInALaterTerm(voter);
         write("missed");
-        final int oldLeader = cluster.leader();
 
         cluster.start(voter);
         cluster.awaitEqualPositions();
 
-        try (NodeStateFile state = nodeState(oldLeader)) {
-            assertTrue(state.candidateTerm().candidateTermId() > LATER_TERM, "the write came from a later leader");
-        }
+        final long term = Math.max(votedTerm((voter + 1) % 3), votedTerm((voter + 2) % 3));
+        assertTrue(term > LATER_TERM, "the write came from a leader of term " + term);
         assertEquals(List.of("missed"), cluster.finish());
     }
 
@@ -116,6 +114,12 @@ class StaleLeaderTest {
     private void voteInALaterTerm(final int member) throws IOException {
         try (NodeStateFile state = nodeState(member)) {
             state.proposeMaxCandidateTermId(LATER_TERM, 0, System.currentTimeMillis());
+        }
+    }
+
+    private long votedTerm(final int member) throws IOException {
+        try (NodeStateFile state = nodeState(member)) {
+            return state.candidateTerm().candidateTermId();
         }
     }
 

@@ -145,7 +145,7 @@ public final class Confirmations implements LongConsumer {
     private void answerStaleLeaders(final long nowMs) {
         for (int member = 0; member < peers.length; member++) {
             final long refusedTerm = staleLeaders.takeRefusedTerm(member);
-            if (refusedTerm != QuorumTracker.NO_TERM && peers[member] != null) {
+            if (refusedTerm != QuorumTracker.NO_TERM && refusedTerm < voteTerm() && peers[member] != null) {
                 ConfirmationDescriptor.encode(message, memberId, 0, refusedTerm, voteTerm(), 0);
                 peers[member].trySend(message, ConfirmationDescriptor.LENGTH, nowMs);
             }

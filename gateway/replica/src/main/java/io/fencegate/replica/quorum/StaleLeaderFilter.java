@@ -27,10 +27,11 @@ public final class StaleLeaderFilter implements MessageFilter {
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
     private final int streamId = ConsensusModule.Configuration.consensusStreamId();
     private final AtomicLongArray refusedTerms;
-    private volatile long voteTerm = QuorumTracker.NO_TERM;
+    /** Until the first duty cycle has read the stored vote, every announcement is dropped; the leader repeats it. */
+    private volatile long voteTerm = Long.MAX_VALUE;
 
     /**
-     * Creates a filter that refuses nobody yet.
+     * Creates a filter that refuses everybody until it knows the vote.
      *
      * @param members the size of the cluster
      */
