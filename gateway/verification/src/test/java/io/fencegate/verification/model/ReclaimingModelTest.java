@@ -1,0 +1,83 @@
+package io.fencegate.verification.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fencegate.verification.TestForm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The invariants of {@code Reclaiming.tla} hold, and each rule is needed for one of them. */
+@Timeout(600)
+class ReclaimingModelTest {
+    private static final String MODULE = "Reclaiming";
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(8);
+    private static final List<Rule> RULES = List.of(
+            new Rule("durable minimum", "NoStaleToken"),
+            new Rule("minimum for absent names", "NoStaleToken"),
+            new Rule("minimum never falls", "NoStaleToken"),
+            new Rule("minimum is exclusive", "NoRepeat"),
+            new Rule("fences without a record only", "RecordsKept"),
+            new Rule("durable deletions only", "RecordsKept"),
+            new Rule("unused fences only", "HoldersUndisturbed"));
+
+    @TempDir
+    private Path directory;
+
+    private record Rule(String name, String invariant) {}
+
+    static List<Rule> rules() {
+        return TestForm.sample(RULES, 0, 3);
+    }
+
+    @Test
+    void theInvariantsHoldInEveryState() throws IOException, InterruptedException {
+        final TlcResult result =
+                check("nothing", "NoStaleToken NoRepeat RecordsKept HoldersUndisturbed", TestForm.IS_FULL ? 3 : 2);
+
+        assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
+        assertEquals(TestForm.IS_FULL ? 80_262 : 3134, result.distinctStates(), result.output());
+    }
+
+    @ParameterizedTest
+    @MethodSource("rules")
+    void anInvariantBreaksWithoutTheRule(final Rule rule) throws IOException, InterruptedException {
+        final TlcResult result = check(rule.name(), rule.invariant(), 3);
+
+        assertEquals(rule.invariant(), result.violated(), result.output());
+    }
+
+    @Test
+    void everyRuleThatTheModelCanLeaveOutIsTried() throws IOException {
+        final Set<String> named = Pattern.compile("Broken = \"([^\"]*)\"")
+                .matcher(Files.readString(Tlc.MODULES.resolve(MODULE + ".tla")))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
+
+        assertEquals(named, RULES.stream().map(Rule::name).collect(Collectors.toSet()));
+    }
+
+    /** The table has room for all names but one. */
+    private TlcResult check(final String broken, final String invariants, final int names)
+            throws IOException, InterruptedException {
+        final String configuration =
+                """
+                SPECIFICATION Spec
+                CONSTANTS Names = %s TokensMax = %d Capacity = %d CrashesMax = 1 Broken = "%s"
+                INVARIANTS %s
+                CHECK_DEADLOCK FALSE
+                """.formatted(names == 2 ? "{a, b}" : "{a, b, c}", names == 2 ? 3 : 2, names - 1, broken, invariants);
+        return Tlc.quick(directory, TIME_LIMIT).check(MODULE, configuration);
+    }
+}
