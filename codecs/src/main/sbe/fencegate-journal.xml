@@ -2,7 +2,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.fencegate.codecs.journal"
                    id="5102"
-                   version="2"
+                   version="3"
                    semanticVersion="0.1"
                    description="What the journal and the fence log keep"
                    byteOrder="littleEndian">
@@ -74,7 +74,7 @@
         <field name="head" id="1" type="recordHead" description="Position, synced position, time and chain"/>
         <field name="token" id="2" type="int64" description="Token of the write: the fence"/>
         <field name="sequence" id="3" type="int64" description="The holder's count of writes under this token, from 1"/>
-        <field name="payloadCrc" id="4" type="uint32" description="CRC32C of the payload as the client computed it"/>
+        <field name="payloadCrc" id="4" type="uint32" description="CRC32C of the payload as the client computed it; 0xFFFFFFFF with an empty payload is a deletion"/>
         <data name="payload" id="5" type="payloadEncoding" description="The bytes that were sent"/>
     </sbe:message>
 
@@ -96,6 +96,11 @@
         <field name="generation" id="2" type="int64" description="Run of the gateway as the journal's writer"/>
         <field name="segment" id="3" type="int32" description="Number of the segment within its generation, from 1"/>
         <field name="salt" id="4" type="uint32" description="Random; the CRC of every record of the segment is XORed with it, so that no payload is ever taken for a record"/>
+    </sbe:message>
+
+    <sbe:message name="FenceReclaimed" id="6" sinceVersion="3" description="A fence without a record is forgotten, and its handle is vacant">
+        <field name="head" id="1" type="recordHead" description="Position, synced position, time and chain"/>
+        <field name="token" id="2" type="int64" description="That fence; names without a fence need a higher token from here on"/>
     </sbe:message>
 
     <!-- the fence log -->
@@ -149,6 +154,14 @@
         <field name="runningCrc" id="10" type="uint32" description="CRC32C over the payload CRCs of the fence's token"/>
         <field name="handle" id="11" type="int32" description="The gateway's number of the resource"/>
         <field name="journaled" id="12" type="flag" description="1 where the journal holds this fence at or below the position; 0 where only the fence log does"/>
-        <data name="resource" id="13" type="nameEncoding" description="Name of the resource"/>
+        <field name="reclaimJournaled" id="14" type="flag" sinceVersion="3" description="1 if the journal holds the handle's last reclaim, or there was none"/>
+        <field name="reclaimedToken" id="15" type="int64" sinceVersion="3" description="The last fence that was reclaimed from this handle, or 0"/>
+        <data name="resource" id="13" type="nameEncoding" description="Name of the resource; empty if the handle is vacant"/>
+    </sbe:message>
+
+    <sbe:message name="ReclaimEntry" id="26" sinceVersion="3" description="A reclaimed fence, logged before its handle is used again">
+        <field name="head" id="1" type="entryHead" description="Offset and synced offset"/>
+        <field name="token" id="2" type="int64" description="That fence"/>
+        <field name="handle" id="3" type="int32" description="Its handle"/>
     </sbe:message>
 </sbe:messageSchema>

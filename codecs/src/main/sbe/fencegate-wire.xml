@@ -109,6 +109,11 @@
 
     <!-- gateway to client -->
 
+    <sbe:message name="Close" id="11" description="The session no longer uses a resource, whose fence may then be reclaimed; has no response">
+        <field name="token" id="1" type="int64" description="With which the session opened it"/>
+        <field name="handle" id="2" type="int32" description="The gateway's number of the resource"/>
+    </sbe:message>
+
     <sbe:message name="Welcome" id="20" description="Answers a Hello that was accepted">
         <field name="correlationId" id="1" type="int64" description="Of the Hello"/>
         <field name="session" id="2" type="int64" description="Number of this session, never reused by this journal's generation"/>

@@ -1,7 +1,10 @@
 package io.fencegate.codecs;
 
 import io.fencegate.codecs.journal.FenceRaisedEncoder;
+import io.fencegate.codecs.journal.FenceReclaimedEncoder;
+import io.fencegate.codecs.journal.ReclaimEntryEncoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
+import io.fencegate.codecs.journal.ResourceEntryEncoder;
 import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -32,7 +35,10 @@ public final class SchemaHistory {
             0,
             SegmentHeaderEncoder.SCHEMA_VERSION,
             new Change(FenceRaisedEncoder.TEMPLATE_ID, 2, 56),
-            new Change(RequestRefusedEncoder.TEMPLATE_ID, 2, 69));
+            new Change(RequestRefusedEncoder.TEMPLATE_ID, 2, 69),
+            new Change(FenceReclaimedEncoder.TEMPLATE_ID, 3, ABSENT),
+            new Change(ReclaimEntryEncoder.TEMPLATE_ID, 3, ABSENT),
+            new Change(ResourceEntryEncoder.TEMPLATE_ID, 3, 77));
 
     /**
      * A message that was added or extended.

@@ -1,5 +1,6 @@
 package io.fencegate.codecs;
 
+import io.fencegate.codecs.wire.CloseDecoder;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
@@ -38,6 +39,9 @@ public final class WireTemplates {
 
     /** Of a client's label. */
     public static final int IDENTIFY = IdentifyDecoder.TEMPLATE_ID;
+
+    /** The template ID of {@code Close}. */
+    public static final int CLOSE = CloseDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

@@ -8,9 +8,11 @@ import io.fencegate.codecs.journal.CheckpointEncoder;
 import io.fencegate.codecs.journal.FenceEntryEncoder;
 import io.fencegate.codecs.journal.FenceLogHeaderEncoder;
 import io.fencegate.codecs.journal.FenceRaisedEncoder;
+import io.fencegate.codecs.journal.FenceReclaimedEncoder;
 import io.fencegate.codecs.journal.GenerationStartedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
+import io.fencegate.codecs.journal.ReclaimEntryEncoder;
 import io.fencegate.codecs.journal.RecordHeadEncoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
 import io.fencegate.codecs.journal.ResourceEntryEncoder;
@@ -62,7 +64,7 @@ class JournalGoldenTest {
         golden.all().forEach((name, bytes) -> {
             header.wrap(new UnsafeBuffer(bytes), 0);
             assertEquals(5102, header.schemaId(), name);
-            assertEquals(2, header.version(), name);
+            assertEquals(3, header.version(), name);
             assertEquals(bytes.length, header.length(), name);
             final CRC32C crc = new CRC32C();
             crc.update(bytes, 4, bytes.length - 4);
@@ -112,6 +114,7 @@ class JournalGoldenTest {
         addRecords(messages);
         addEntries(messages);
         addCheckpoint(messages);
+        addReclaims(messages);
         return messages;
     }
 
@@ -199,6 +202,19 @@ class JournalGoldenTest {
                         .limit());
     }
 
+    private static void addReclaims(final Map<String, MessageWriter> messages) {
+        messages.put("FenceReclaimed", (buffer, header) -> {
+            final FenceReclaimedEncoder reclaimed = new FenceReclaimedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            fill(reclaimed.head());
+            return reclaimed.token(0x1102030405060708L).limit();
+        });
+        messages.put("ReclaimEntry", (buffer, header) -> {
+            final ReclaimEntryEncoder entry = new ReclaimEntryEncoder().wrapAndApplyHeader(buffer, 0, header);
+            entry.head().fileOffset(0x0102030405060708L).syncedOffset(0x0202030405060708L);
+            return entry.token(0x1102030405060708L).handle(0x120B0C0D).limit();
+        });
+    }
+
     private static void addCheckpoint(final Map<String, MessageWriter> messages) {
         messages.put(
                 "Checkpoint",
@@ -233,6 +249,8 @@ class JournalGoldenTest {
                         .runningCrc(0xE1E2E3E4L)
                         .handle(0x190B0C0D)
                         .journaled((short) 1)
+                        .reclaimJournaled((short) 1)
+                        .reclaimedToken(0x1A02030405060708L)
                         .resource("orders/é")
                         .limit());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.wire.AcquireEncoder;
 import io.fencegate.codecs.wire.CancelWaitEncoder;
+import io.fencegate.codecs.wire.CloseEncoder;
 import io.fencegate.codecs.wire.DeniedEncoder;
 import io.fencegate.codecs.wire.DescribeEncoder;
 import io.fencegate.codecs.wire.DescribedEncoder;
@@ -150,6 +151,7 @@ class WireGoldenTest {
     private static Map<String, MessageWriter> messages() {
         final Map<String, MessageWriter> messages = new TreeMap<>();
         addRequests(messages);
+        addClose(messages);
         addOpenAnswers(messages);
         addWriteAndReadAnswers(messages);
         addCommands(messages);
@@ -311,6 +313,16 @@ class WireGoldenTest {
                         .correlationId(0x1102030405060708L)
                         .templateId(0x120B0C0D)
                         .verdict((short) 23)
+                        .encodedLength());
+    }
+
+    private static void addClose(final Map<String, MessageWriter> messages) {
+        messages.put(
+                "Close",
+                (buffer, header) -> new CloseEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .token(0x1102030405060708L)
+                        .handle(0x120B0C0D)
                         .encodedLength());
     }
 

@@ -234,6 +234,12 @@ public final class Journal implements AutoCloseable {
         }
 
         @Override
+        public void appendReclaim(final int handle, final long token) {
+            segments.makeRoomForFence(JournalLimits.FENCE_LENGTH_MAX);
+            journal.appender.appendFenceReclaimed(handle, token);
+        }
+
+        @Override
         public void syncGeneration() {
             JournalStart.sync(directory, journal.generation());
             journal.sync();

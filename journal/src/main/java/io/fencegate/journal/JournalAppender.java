@@ -119,6 +119,17 @@ public final class JournalAppender {
     }
 
     /**
+     * Appends a reclaimed fence; the fence log needs it too.
+     *
+     * @param handle that becomes vacant
+     * @param token of its fence
+     * @return the record's position
+     */
+    public long appendFenceReclaimed(final int handle, final long token) {
+        return append(next().encodeFenceReclaimed(handle, token), true);
+    }
+
+    /**
      * Appends a refusal.
      *
      * @param refusal that matters for audit

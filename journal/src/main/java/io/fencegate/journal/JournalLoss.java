@@ -65,12 +65,15 @@ public record JournalLoss(long positionFirst, long positionLast, long records, L
             positionLast = Math.max(positionLast, record.position());
             final boolean isKnown = record.handle() >= 0 && record.handle() < kept.size();
             if (record.kind() == RecordView.Kind.FENCE_RAISED
-                    && (!isKnown || kept.read(record.handle(), state).token() < record.token())) {
+                    && (!isKnown
+                            || Math.max(kept.read(record.handle(), state).token(), state.reclaimedToken())
+                                    < record.token())) {
                 floor = Math.max(floor, record.token());
             } else if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
                 final OfResource before = resources.get(record.handle());
-                final String name =
-                        isKnown ? kept.read(record.handle(), state).nameText() : "handle=" + record.handle();
+                final String name = isKnown && kept.read(record.handle(), state).reclaimedToken() < record.token()
+                        ? state.nameText()
+                        : "handle=" + record.handle();
                 resources.put(
                         record.handle(),
                         new OfResource(

@@ -4,6 +4,7 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.queue.QueueRecordSource;
+import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.Cut;
 import io.fencegate.journal.recovery.EntrySource;
 import io.fencegate.journal.recovery.EntryView;
@@ -33,7 +34,7 @@ public final class JournalReader implements AutoCloseable {
     private final ReadStart start;
     private final FenceLogFiles fenceLog;
     private final QueueRecordSource source;
-    private final RecordChain chain;
+    private RecordChain chain;
     private final RecordFilter filter;
     private final JournalMark mark;
     private final boolean isCopy;
@@ -120,29 +121,72 @@ public final class JournalReader implements AutoCloseable {
         }
     }
 
-    /** The names of resources that were opened before the first record that is read. */
-    private void learnNames(final EntrySource told) {
-        final FenceState resource = new FenceState();
-        int intact = 0;
-        while (told.nextResource(resource)) {
-            learnName(resource.handle(), resource.name());
-            intact++;
+    /**
+     * Learns the names that apply at the first record. Where handles have changed names, the checkpoint and fence log say
+     * nothing about another position, so reading goes back to one whose names are stored.
+     */
+    private void learnNames() {
+        if (start.isBegin()) {
+            learnResources(start.history());
+            return;
         }
-        if (intact != told.checkpoint().resources()) {
-            throw new JournalCorruptException(
-                    told.file(),
-                    told.checkpoint().position(),
-                    "resource names in the checkpoint are damaged: resources="
-                            + told.checkpoint().resources() + " intact=" + intact);
-        }
-        final EntryView entry = new EntryView();
-        while (told.next(entry) && entry.kind() == EntryView.Kind.FENCE) {
-            learnName(entry.handle(), entry.name());
+        final boolean hasReclaims = learnResources(fenceLog);
+        if (fenceLog.checkpoint().position() > start.start().position()) {
+            if (hasReclaims) {
+                filter.unlearn();
+                learnResources(start.history());
+                goBackTo(start.history().checkpoint());
+            }
+        } else if (hasReclaims || isReplicated() || learnLoggedUpToReclaim()) {
+            goBackTo(fenceLog.checkpoint());
         }
     }
 
+    /** Returns whether any handle has been reclaimed. */
+    private boolean learnResources(final EntrySource stored) {
+        final FenceState resource = new FenceState();
+        boolean hasReclaims = false;
+        int intact = 0;
+        while (stored.nextResource(resource)) {
+            learnName(resource.handle(), resource.name());
+            hasReclaims |= resource.reclaimedToken() > 0;
+            intact++;
+        }
+        if (intact != stored.checkpoint().resources()) {
+            throw new JournalCorruptException(
+                    stored.file(),
+                    stored.checkpoint().position(),
+                    "resource names in the checkpoint are damaged: resources="
+                            + stored.checkpoint().resources() + " intact=" + intact);
+        }
+        return hasReclaims;
+    }
+
+    /** Returns whether the fence log has a reclaim. */
+    private boolean learnLoggedUpToReclaim() {
+        final EntryView entry = new EntryView();
+        while (fenceLog.next(entry)) {
+            if (entry.kind() != EntryView.Kind.FENCE) {
+                return entry.kind() == EntryView.Kind.RECLAIM;
+            }
+            learnName(entry.handle(), entry.name());
+        }
+        return false;
+    }
+
+    /** A member writes no fence log. */
+    private boolean isReplicated() {
+        return !JournalRole.of(directory().root()).equals(JournalRole.SINGLE);
+    }
+
+    private void goBackTo(final Checkpoint earlier) {
+        chain = new RecordChain(source, fenceLog.journalId(), earlier, fenceLog.syncedPosition());
+    }
+
     private void learnName(final int handle, final DirectBuffer name) {
-        names.put(handle, name);
+        if (!isNameless) {
+            names.put(handle, name);
+        }
         filter.learn(handle, name);
     }
 
@@ -160,7 +204,7 @@ public final class JournalReader implements AutoCloseable {
     public int poll(final RecordHandler handler, final int limit) {
         if (!hasNames) {
             hasNames = true;
-            learnNames(start.isBegin() ? start.history() : fenceLog);
+            learnNames();
         }
         int count = 0;
         while (count < limit && !isDone()) {
@@ -180,13 +224,14 @@ public final class JournalReader implements AutoCloseable {
                 throw ReadStart.rewritten(
                         source.file(), mark.position(), "the record at the mark has a different checksum");
             }
-            if (record.kind() == RecordView.Kind.FENCE_RAISED && !isNameless) {
+            if (record.kind() == RecordView.Kind.FENCE_RAISED) {
                 // Also before the mark: what comes behind it tells no names.
                 learnName(record.handle(), record.bytes());
             }
             if (record.position() > mark.position() && filter.matches(record)) {
                 handler.onRecord(record);
             }
+            filter.onRecord(record);
         }
         return count;
     }
@@ -332,8 +377,11 @@ public final class JournalReader implements AutoCloseable {
 
     /** For who needs no names of this reader: it may follow the journal for months, and keeps none of their files. */
     void learnNoNames() {
-        hasNames = true;
         isNameless = true;
+        if (filter.needsNames()) {
+            learnNames();
+        }
+        hasNames = true;
         CloseHelper.closeAll(fenceLog, start);
     }
 

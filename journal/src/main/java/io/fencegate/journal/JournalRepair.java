@@ -167,7 +167,7 @@ public final class JournalRepair {
         for (int handle = 0; handle < logged.size(); handle++) {
             logged.read(handle, last);
             kept.read(handle, before);
-            if (before.lastPosition() > 0
+            if (before.hasRecord()
                     && before.lastPosition() < last.lastPosition()
                     && !segments.computeIfAbsent(JournalRetention.segmentOf(before), segment -> isStored(before))) {
                 count.addEmptied(last);

@@ -128,6 +128,7 @@ public final class JournalVerifier implements AutoCloseable {
         fenceLog.onReplayed(record.position());
         switch (record.kind()) {
             case FENCE_RAISED -> fencesRaised++;
+            case FENCE_RECLAIMED -> LOGGER.trace("fence reclaimed: position={}", record.position());
             case WRITE_ACCEPTED -> onAccepted(record);
             case REQUEST_REFUSED -> {
                 refusalsByVerdict.merge(record.verdictCode(), 1L, Long::sum);
@@ -142,7 +143,7 @@ public final class JournalVerifier implements AutoCloseable {
     private void onAccepted(final RecordView record) {
         final DirectBuffer payload = record.bytes();
         final int crc = Crc32c.INSTANCE.compute(payload.addressOffset(), 0, payload.capacity());
-        if (crc != record.payloadCrc()) {
+        if (crc != record.payloadCrc() && !record.isDeletion()) {
             throw new JournalCorruptException(
                     reader.file(),
                     record.position(),

@@ -34,7 +34,7 @@ final class LastRecords {
         try (SegmentReads segments = new SegmentReads(directory, journalId)) {
             for (int handle = 0; handle < ledger.size(); handle++) {
                 ledger.read(handle, resource);
-                if (resource.lastPosition() > 0 && resource.lastPosition() < positionFirst) {
+                if (resource.hasRecord() && resource.lastPosition() < positionFirst) {
                     if (!segments.read(resource.lastGeneration(), resource.lastLocator(), record)) {
                         missing.put(handle, resource.lastPosition());
                     } else if (!isIntact()) {

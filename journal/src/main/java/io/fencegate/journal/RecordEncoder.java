@@ -3,6 +3,7 @@ package io.fencegate.journal;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.journal.FenceRaisedEncoder;
+import io.fencegate.codecs.journal.FenceReclaimedEncoder;
 import io.fencegate.codecs.journal.GenerationStartedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
 import io.fencegate.codecs.journal.RecordHeadEncoder;
@@ -28,6 +29,7 @@ public final class RecordEncoder {
     private final RecordHeadEncoder head = new RecordHeadEncoder();
     private final GenerationStartedEncoder started = new GenerationStartedEncoder();
     private final FenceRaisedEncoder raised = new FenceRaisedEncoder();
+    private final FenceReclaimedEncoder reclaimed = new FenceReclaimedEncoder();
     private final WriteAcceptedEncoder accepted = new WriteAcceptedEncoder();
     private final RequestRefusedEncoder refused = new RequestRefusedEncoder();
     private MutableDirectBuffer buffer;
@@ -134,6 +136,18 @@ public final class RecordEncoder {
                 .putLabel(fence.label(), 0, fence.label().capacity())
                 .putPrincipal(fence.principal(), 0, fence.principal().capacity());
         return finish(fence.handle(), raised.limit());
+    }
+
+    /**
+     * Encodes a reclaimed fence.
+     *
+     * @param handle that becomes vacant
+     * @param token of its fence
+     * @return the record's length in bytes
+     */
+    public int encodeFenceReclaimed(final int handle, final long token) {
+        reclaimed.wrapAndApplyHeader(buffer, offset, header).token(token);
+        return finish(handle, reclaimed.limit());
     }
 
     /**

@@ -82,6 +82,23 @@ final class RecordFilter {
         }
     }
 
+    /** Whether it looks for a name whose handle was not given. */
+    boolean needsNames() {
+        return name != null && handle == RecordView.NO_HANDLE;
+    }
+
+    /** Forgets which handle its name has. */
+    void unlearn() {
+        handle = name == null ? handle : RecordView.NO_HANDLE;
+    }
+
+    /** Follows the handle of its name. Call it after {@link #matches}, for every record. */
+    void onRecord(final RecordView record) {
+        if (record.kind() == RecordView.Kind.FENCE_RECLAIMED && record.handle() == handle) {
+            unlearn();
+        }
+    }
+
     boolean matches(final RecordView record) {
         if (record.kind() == RecordView.Kind.FENCE_RAISED) {
             learn(record.handle(), record.bytes());

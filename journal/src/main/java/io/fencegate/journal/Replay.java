@@ -55,7 +55,8 @@ public final class Replay {
     }
 
     /**
-     * Selects the records of one resource by its handle.
+     * Selects the records of a handle. After a {@code FENCE_RECLAIMED} record they belong to another resource; if
+     * {@link #resource} is set too, the reader follows that name instead.
      *
      * @param handle the number that the gateway assigned to the resource
      * @return this builder
@@ -68,7 +69,7 @@ public final class Replay {
 
     /**
      * Skips loading resource names, which saves time and memory when there are millions. {@link JournalReader#resource}
-     * then cannot resolve handles, and a resource must be selected with {@link #handle(int)}.
+     * then cannot resolve handles. Selecting a resource with {@link #handle(int)} also saves the search for its name.
      *
      * @return this builder
      */

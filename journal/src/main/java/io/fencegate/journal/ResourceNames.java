@@ -2,6 +2,7 @@ package io.fencegate.journal;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /**
@@ -9,7 +10,7 @@ import org.agrona.DirectBuffer;
  *
  * <pre>
  *   chunk   | length, 1 byte | name | length | name | …      a name never goes over two chunks
- *   places  chunk in the upper half, offset in the lower half
+ *   places  chunk + 1 (32 bits), offset (24), room for the name (8); 0 for an unknown handle
  * </pre>
  *
  * <p>One thread; {@link #put} allocates now and then, never per name.
@@ -17,20 +18,36 @@ import org.agrona.DirectBuffer;
 final class ResourceNames {
     private static final int CHUNK_LENGTH = 1 << 20;
     private static final int PLACES_INITIAL = 64;
+    private static final int ROOM_MASK = 0xFF;
 
     private byte[][] chunks = new byte[1][];
     private long[] places = new long[PLACES_INITIAL];
-    private int size;
+
     private int chunk = -1;
     private int offset = CHUNK_LENGTH;
 
-    /** Remembers the next name; those that are known already are given again at each raised fence. */
+    /** Sets a handle's name, which is empty if it is vacant. */
     void put(final int handle, final DirectBuffer name) {
-        if (handle != size) {
+        if (handle < 0) {
             return;
         }
+        if (handle >= places.length) {
+            places = Arrays.copyOf(places, Math.max(2 * places.length, handle + 1));
+        }
         final int length = name.capacity();
-        if (offset + 1 + length > CHUNK_LENGTH) {
+        if (places[handle] == 0) {
+            places[handle] = allocate(length);
+        } else if ((places[handle] & ROOM_MASK) < length) {
+            // Doubling bounds what a handle takes in all, however often it is renamed.
+            places[handle] = allocate(BitUtil.findNextPositivePowerOfTwo(length));
+        }
+        byte[] bytes = chunkOf(handle);
+        bytes[offsetOf(handle)] = (byte) length;
+        name.getBytes(0, bytes, offsetOf(handle) + 1, length);
+    }
+
+    private long allocate(final int room) {
+        if (offset + 1 + room > CHUNK_LENGTH) {
             chunk++;
             if (chunk == chunks.length) {
                 chunks = Arrays.copyOf(chunks, 2 * chunk);
@@ -38,22 +55,26 @@ final class ResourceNames {
             chunks[chunk] = new byte[CHUNK_LENGTH];
             offset = 0;
         }
-        if (size == places.length) {
-            places = Arrays.copyOf(places, 2 * size);
-        }
-        places[size++] = (long) chunk << Integer.SIZE | offset;
-        chunks[chunk][offset] = (byte) length;
-        name.getBytes(0, chunks[chunk], offset + 1, length);
-        offset += 1 + length;
+        final long place = chunk + 1L << Integer.SIZE | offset << Byte.SIZE | room;
+        offset += 1 + room;
+        return place;
+    }
+
+    private byte[] chunkOf(final int handle) {
+        return chunks[(int) (places[handle] >>> Integer.SIZE) - 1];
+    }
+
+    private int offsetOf(final int handle) {
+        return (int) places[handle] >>> Byte.SIZE;
     }
 
     /** The name as text; empty where the handle is not known. */
     String get(final int handle) {
-        if (handle < 0 || handle >= size) {
+        if (handle < 0 || handle >= places.length || places[handle] == 0) {
             return "";
         }
-        final byte[] bytes = chunks[(int) (places[handle] >>> Integer.SIZE)];
-        final int at = (int) places[handle];
+        byte[] bytes = chunkOf(handle);
+        final int at = offsetOf(handle);
         return new String(bytes, at + 1, bytes[at] & 0xFF, StandardCharsets.UTF_8);
     }
 }

@@ -73,6 +73,28 @@ class JournalIdentityTest {
     }
 
     @Test
+    void aJournalOfSchema2IsReadContinuedAndCheckpointed() throws IOException {
+        DirectoryText.restore(Files.readAllLines(SCHEMA_1.resolveSibling("journal-2-schema-2.txt")), directory);
+        final List<String> records = List.of(
+                "2 orders/\u00e9||",
+                "21 stock||",
+                "23 orders/\u00e9|host-b:2|bob",
+                "25 orders/\u00e9|host-a:1|alice",
+                "26 nowhere||");
+        final List<String> fences = List.of("orders/\u00e9 token=13 last=13/1 at 2/24", "stock token=12");
+        assertEquals(records, fencesAndRefusals());
+
+        rig.openTold(directory).close();
+        assertEquals(fences, rig.told);
+        JournalCheckpoint.write(directory, 0);
+        rig.openTold(directory).close();
+
+        assertEquals(fences, rig.told);
+        assertEquals(records, fencesAndRefusals());
+        assertNull(JournalVerifier.verify(directory).violation());
+    }
+
+    @Test
     void aFenceRestoredFromTheFenceLogHasNoIdentity() {
         try (Journal journal = JournalRig.open(directory)) {
             rig.raise(journal, 0, "orders", 11, "host-a:1", "alice");

@@ -2,6 +2,7 @@ package io.fencegate.app;
 
 import io.fencegate.app.audit.AuditCommand;
 import io.fencegate.app.calls.AccessCommand;
+import io.fencegate.app.calls.DeleteCommand;
 import io.fencegate.app.calls.KeysCommand;
 import io.fencegate.app.calls.LeasesCommand;
 import io.fencegate.app.calls.LimitsCommand;
@@ -17,6 +18,9 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.cores.JitterCommand;
 import io.fencegate.app.cores.PlanCommand;
 import io.fencegate.app.demo.DemoCommand;
+import io.fencegate.app.file.FileCommand;
+import io.fencegate.app.file.GetCommand;
+import io.fencegate.app.file.PutCommand;
 import io.fencegate.app.journal.CheckpointCommand;
 import io.fencegate.app.journal.DigestCommand;
 import io.fencegate.app.journal.ImportCommand;
@@ -128,6 +132,12 @@ public final class Fencegate extends Program {
         commands.put("lock", LockCommand::new);
         commands.put("write", WriteCommand::new);
         commands.put("read", ReadCommand::new);
+        commands.put("delete", DeleteCommand::new);
+        commands.put(
+                "file",
+                terminal -> new CommandLine(new FileCommand())
+                        .addSubcommand(new PutCommand(terminal))
+                        .addSubcommand(new GetCommand(terminal)));
         commands.put("leases", LeasesCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("stat", StatCommand::new);

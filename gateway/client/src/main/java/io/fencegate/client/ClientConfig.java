@@ -225,7 +225,8 @@ public record ClientConfig(
 
     /**
      * Sets the gateway's address. For a replicated gateway, give the UDP channels of all members, separated by commas:
-     * the client finds the leader and follows it.
+     * the client finds the leader and follows it. For a partitioned system, give the gateways of all partitions in order,
+     * separated by semicolons.
      *
      * @param channel the Aeron channel; see {@link #gatewayChannel()}
      * @return a copy with the change

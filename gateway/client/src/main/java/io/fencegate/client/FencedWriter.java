@@ -2,6 +2,7 @@ package io.fencegate.client;
 
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.session.writer.Deletion;
 import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
@@ -167,6 +168,26 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
+     * Deletes the resource, with the guarantees and exceptions of {@link #write(byte[])}. A deletion is a record without a
+     * payload: reads find nothing after it, and a later write creates the resource again. Once no writer is open, the
+     * gateway may reclaim the resource's place in its table. Earlier records stay in the journal until retention removes them.
+     *
+     * @return the deletion's sequence and journal position
+     */
+    public Receipt delete() {
+        return write(Deletion.PAYLOAD, 0, 0);
+    }
+
+    /**
+     * Queues a {@link #delete()}, as {@link #offer} queues a write.
+     *
+     * @return what {@link #offer} returns
+     */
+    public long offerDeletion() {
+        return offer(Deletion.PAYLOAD, 0, 0);
+    }
+
+    /**
      * Writes records in order, pipelined, and blocks until all are acknowledged. Durability is as for
      * {@link #write(byte[])}, whose exceptions are thrown for the first record without a receipt.
      *
@@ -288,6 +309,19 @@ public final class FencedWriter implements AutoCloseable {
     /** {@return the gateway's maximum payload length, in bytes} */
     public int payloadLengthMax() {
         return link.payloadLengthMax();
+    }
+
+    /**
+     * Closes this writer, but keeps its fence from being reclaimed for as long as the client's session lasts. Use it when
+     * another process is going to write with the ticket.
+     */
+    public void abandon() {
+        final boolean isOutermost = thread.enter();
+        try {
+            link.writer().close();
+        } finally {
+            thread.exit(isOutermost);
+        }
     }
 
     /**

@@ -63,8 +63,7 @@ public final class FencegateClient implements AutoCloseable {
     private final ClientConfig config;
     private final AeronLink link;
     private final LeaseCalls leases;
-    private final GatewayLink gateway;
-    private final GatewayCalls gatewayCalls;
+    private final GatewayLinks gateways;
     private boolean isClosed;
 
     private FencegateClient(final ClientConfig shared) {
@@ -79,9 +78,9 @@ public final class FencegateClient implements AutoCloseable {
                         link,
                         timer(this::pollGateway),
                         isSoleHolder);
-        this.gateway =
-                config.gatewayChannel() == null ? null : new GatewayLink(config, link, thread, timer(this::pollLeases));
-        this.gatewayCalls = gateway == null ? null : new GatewayCalls(gateway);
+        this.gateways = config.gatewayChannel() == null
+                ? null
+                : new GatewayLinks(config, link, thread, others -> timer(() -> others.getAsInt() + pollLeases()));
     }
 
     /**
@@ -115,8 +114,8 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     private void onRenewed(final Grant renewed) {
-        if (gateway != null) {
-            gateway.writers().onRenewed(renewed);
+        if (gateways != null) {
+            gateways.of(renewed.resource()).writers().onRenewed(renewed);
         }
     }
 
@@ -304,7 +303,7 @@ public final class FencegateClient implements AutoCloseable {
     public FencedWriter open(final Grant grant) {
         thread.enterAlone();
         try {
-            return new FencedWriter(WriterLink.open(gateway(), grant));
+            return new FencedWriter(WriterLink.open(gateway(grant.resource()), grant));
         } finally {
             thread.exit(true);
         }
@@ -332,7 +331,7 @@ public final class FencegateClient implements AutoCloseable {
     public FencedWriter openAsync(final Grant grant) {
         final boolean isOutermost = thread.enter();
         try {
-            return new FencedWriter(new WriterLink(gateway(), grant));
+            return new FencedWriter(new WriterLink(gateway(grant.resource()), grant));
         } finally {
             thread.exit(isOutermost);
         }
@@ -350,8 +349,7 @@ public final class FencegateClient implements AutoCloseable {
     public LastRecord read(final String resource) {
         thread.enterAlone();
         try {
-            gateway();
-            return gatewayCalls.read(resource);
+            return gateway(resource).calls().read(resource);
         } finally {
             thread.exit(true);
         }
@@ -364,7 +362,7 @@ public final class FencegateClient implements AutoCloseable {
      * @return the replay, which the caller polls and closes
      */
     public RecordReplay replay(final ReplayRange range) {
-        return gateway().replay(range, timer(() -> pollGateway() + pollLeases()));
+        return gateway(range.resource()).replay(range, timer(() -> pollGateway() + pollLeases()));
     }
 
     /**
@@ -388,7 +386,7 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     private int pollGateway() {
-        return gateway == null ? 0 : gateway.poll();
+        return gateways == null ? 0 : gateways.poll();
     }
 
     /** {@return an Agrona agent whose duty cycle is {@link #poll()} and which closes this client when it closes} */
@@ -412,15 +410,25 @@ public final class FencegateClient implements AutoCloseable {
      * @return a sentence to append to its details while no member of a replicated gateway leads; otherwise empty
      */
     public String noLeaderReport() {
-        return gateway == null ? "" : gateway.noLeader();
+        return gateways == null ? "" : gateways.noLeader();
     }
 
-    GatewayLink gateway() {
-        if (isClosed || gateway == null) {
+    /**
+     * Returns the partition that has a resource.
+     *
+     * @param resource the resource name
+     * @return its index among the configured gateways; 0 if there is only one, or none
+     */
+    public int partitionOf(final String resource) {
+        return gateways == null ? 0 : gateways.indexOf(resource);
+    }
+
+    GatewayLink gateway(final String resource) {
+        if (isClosed || gateways == null) {
             throw new IllegalStateException(
                     isClosed ? "The client is closed." : "The client has no gateway. Use ClientConfig.withGateway.");
         }
-        return gateway;
+        return gateways.of(resource);
     }
 
     /**
@@ -433,7 +441,7 @@ public final class FencegateClient implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         try {
             isClosed = true;
-            CloseHelper.quietCloseAll(gateway, leases, link);
+            CloseHelper.quietCloseAll(gateways, leases, link);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

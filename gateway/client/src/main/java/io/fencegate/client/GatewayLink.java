@@ -53,6 +53,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     /** Null for a single gateway. */
     private final LeaderFinder finder;
 
+    private GatewayCalls calls;
     private GatewaySession session;
     private GatewayIdentity known;
     private GatewayWentBackException wentBack;
@@ -86,6 +87,13 @@ final class GatewayLink implements SessionPort, AutoCloseable {
 
     ClientConfig config() {
         return config;
+    }
+
+    GatewayCalls calls() {
+        if (calls == null) {
+            calls = new GatewayCalls(this);
+        }
+        return calls;
     }
 
     ClientThread thread() {

@@ -5,7 +5,7 @@ import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.session.RetryTimer;
 
 /**
- * Internal: a non-blocking read. A client supports one read at a time, blocking or not.
+ * Internal: a non-blocking read. A client supports one read per partition at a time, blocking or not.
  *
  * <p>Use it on the client's thread.
  */
@@ -22,7 +22,7 @@ public final class PendingRead {
      * @param resource a valid resource name
      */
     public PendingRead(final FencegateClient client, final String resource) {
-        this.link = client.gateway();
+        this.link = client.gateway(resource);
         this.resource = resource;
         this.retry = link.config().times().newRetryTimer();
         link.ask(true);

@@ -9,6 +9,8 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.error.WrongIssuerException;
+import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.client.session.writer.WriteWindow;
@@ -190,6 +192,7 @@ final class WriterLink {
             case STALE_TOKEN ->
                 new StaleTokenException(grant.resource(), grant.token(), fenceToken, fenceClientId, proof);
             case NOT_OWNER -> new NotOwnerException(grant.resource(), grant.token(), fenceToken, fenceClientId, proof);
+            case WRONG_ISSUER -> new WrongIssuerException(grant.resource(), grant.token(), fenceToken);
             default -> new RefusedException(verdict, grant.resource(), grant.token(), "");
         };
     }
@@ -219,6 +222,10 @@ final class WriterLink {
     }
 
     void close() {
+        final GatewaySession session = isClosed() ? null : gateway.session();
         writer.close();
+        if (session != null) {
+            session.onClosed(writer);
+        }
     }
 }

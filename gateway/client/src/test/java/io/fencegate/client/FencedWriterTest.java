@@ -311,7 +311,7 @@ class FencedWriterTest {
         final FencedWriter after = client.open(grant(client, SECOND));
         assertEquals(FIRST, after.read().token());
         assertArrayEquals(bytes("last words"), after.read().payload());
-        assertEquals(3, gateway.readsByHandle.get());
+        assertEquals(0, gateway.readsByHandle.get(), "a handle may have got another name");
 
         before.close();
         assertThrows(IllegalStateException.class, before::read);

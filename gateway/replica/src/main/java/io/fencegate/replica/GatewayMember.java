@@ -14,6 +14,7 @@ import io.fencegate.replica.state.DivergedJournalException;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.storage.recovery.FenceLimitsException;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -194,6 +195,7 @@ public final class GatewayMember implements AutoCloseable {
         final boolean isUnfit = cause instanceof UnfitMemberException
                 || cause instanceof FenceLimitsException
                 || cause instanceof SealKeyMissingException
+                || cause instanceof ScopeMismatchException
                 || cause instanceof JournalInUseException
                 || cause instanceof RegistrationException;
         if (isUnfit) {

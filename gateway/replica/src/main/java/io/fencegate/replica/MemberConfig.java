@@ -61,7 +61,8 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                 gateway.sessions().withAnswersPendingMax(RESPONSES_PENDING_MAX),
                 gateway.threading(),
                 gateway.keys(),
-                gateway.credentials());
+                gateway.credentials(),
+                gateway.scope());
     }
 
     /**

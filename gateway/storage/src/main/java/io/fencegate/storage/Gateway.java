@@ -11,6 +11,7 @@ import io.fencegate.storage.line.LineAgent;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.recovery.RecoveryReport;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.replay.ReplayBounds;
 import java.security.SecureRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -127,10 +128,16 @@ public final class Gateway implements AutoCloseable {
 
         // 3. The journal, from then on ours alone. While there is something to recover clients are told RECOVERING.
         final Sealer sealer = agents.sealer();
-        final FenceRecovery recovery =
-                new FenceRecovery(fences, config.journal().directory().toString(), sealer.hasKey(), this::startLine);
+        final FenceRecovery recovery = new FenceRecovery(
+                fences,
+                config.journal().directory().toString(),
+                sealer.hasKey() || config.scope().issuer().isExternal(),
+                this::startLine);
         journal = Journal.open(config.journal().withSyncs(config.durability() == Durability.DISK), floor, recovery);
         fences.raiseFloor(journal.recovered().floor());
+        PartitionFile.claim(config.journal().directory(), config.scope().partition(), fences.size() > 0);
+        ScopeMismatchException.check(
+                config.scope(), fences, config.journal().directory().toString());
         report = reportRecovery();
 
         // 4. Syncs, segments, keys and replays, before the event loop needs them.
@@ -140,7 +147,14 @@ public final class Gateway implements AutoCloseable {
         // 5. The event loop serves.
         startLine();
         agents.line()
-                .serve(new Served(fences, sealer, journal, config.durability(), appended, limits.payloadLengthMax()));
+                .serve(new Served(
+                        fences,
+                        sealer,
+                        journal,
+                        config.durability(),
+                        appended,
+                        limits.payloadLengthMax(),
+                        config.scope()));
         eventLoop.onBackgroundWork();
     }
 

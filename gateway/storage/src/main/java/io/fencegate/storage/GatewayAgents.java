@@ -129,8 +129,9 @@ public final class GatewayAgents implements AutoCloseable {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
         startOnDisk(journal, appended);
         startKeys();
-        final ReplaySource source =
-                new ReplaySource(journal, config.journal().directory(), bounds, errors, clock.nanoTime());
+        final ReplaySource source = new ReplaySource(
+                        journal, config.journal().directory(), bounds, errors, clock.nanoTime())
+                .of(config.scope().partition());
         final ReplayAgent agent = new ReplayAgent(source, replays, errands, counters, clock);
         runOnDemand(
                 agent,

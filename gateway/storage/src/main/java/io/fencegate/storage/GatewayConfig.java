@@ -1,5 +1,6 @@
 package io.fencegate.storage;
 
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
@@ -24,6 +25,7 @@ import io.fencegate.storage.session.SessionLimits;
  *     Without keys the gateway trusts its clients
  * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
  *     disables login
+ * @param scope whose tokens and which names the gateway takes
  */
 public record GatewayConfig(
         String aeronDirectory,
@@ -34,7 +36,8 @@ public record GatewayConfig(
         SessionLimits sessions,
         Threading threading,
         SealKey.Source keys,
-        Credentials credentials) {
+        Credentials credentials,
+        GatewayScope scope) {
     /**
      * Creates a configuration.
      *
@@ -49,6 +52,7 @@ public record GatewayConfig(
      *     Without keys the gateway trusts its clients
      * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
      *     disables login
+     * @param scope whose tokens and which names the gateway takes
      * @throws IllegalArgumentException if an argument is null or the Aeron directory is blank
      */
     public GatewayConfig {
@@ -62,10 +66,47 @@ public record GatewayConfig(
                 || sessions == null
                 || threading == null
                 || keys == null
-                || credentials == null) {
+                || credentials == null
+                || scope == null) {
             throw new IllegalArgumentException(
                     "incomplete gateway configuration: no component of GatewayConfig may be null");
         }
+    }
+
+    /**
+     * Creates a configuration with {@link GatewayScope#DEFAULT}.
+     *
+     * @param aeronDirectory the media driver's directory
+     * @param endpoints where clients connect
+     * @param journal the journal's settings
+     * @param durability what an acknowledged write survives
+     * @param fences the fence table's size
+     * @param sessions the limits of sessions
+     * @param threading how threads are run
+     * @param keys the seal keys
+     * @param credentials who may log in
+     */
+    public GatewayConfig(
+            final String aeronDirectory,
+            final Endpoints endpoints,
+            final JournalConfig journal,
+            final Durability durability,
+            final FenceLimits fences,
+            final SessionLimits sessions,
+            final Threading threading,
+            final SealKey.Source keys,
+            final Credentials credentials) {
+        this(
+                aeronDirectory,
+                endpoints,
+                journal,
+                durability,
+                fences,
+                sessions,
+                threading,
+                keys,
+                credentials,
+                GatewayScope.DEFAULT);
     }
 
     /**
@@ -76,7 +117,7 @@ public record GatewayConfig(
      */
     public GatewayConfig withCredentials(final Credentials others) {
         return new GatewayConfig(
-                aeronDirectory, endpoints, journal, durability, fences, sessions, threading, keys, others);
+                aeronDirectory, endpoints, journal, durability, fences, sessions, threading, keys, others, scope);
     }
 
     /**
@@ -87,7 +128,7 @@ public record GatewayConfig(
      */
     public GatewayConfig withFences(final FenceLimits limits) {
         return new GatewayConfig(
-                aeronDirectory, endpoints, journal, durability, limits, sessions, threading, keys, credentials);
+                aeronDirectory, endpoints, journal, durability, limits, sessions, threading, keys, credentials, scope);
     }
 
     /**
@@ -109,5 +150,16 @@ public record GatewayConfig(
                 Threading.SHARED,
                 SealKey.Source.of(),
                 CredentialBook.NONE);
+    }
+
+    /**
+     * Returns a copy for an external token issuer, a partition, or both.
+     *
+     * @param other whose tokens and which names the gateway takes
+     * @return the modified copy
+     */
+    public GatewayConfig withScope(final GatewayScope other) {
+        return new GatewayConfig(
+                aeronDirectory, endpoints, journal, durability, fences, sessions, threading, keys, credentials, other);
     }
 }

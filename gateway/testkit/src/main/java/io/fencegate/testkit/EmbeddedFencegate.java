@@ -7,7 +7,10 @@ import io.fencegate.client.connection.ConnectionString;
 import io.fencegate.client.connection.FencegateConnection;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.core.fence.IssuerRule;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
+import io.fencegate.journal.Floor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
@@ -32,9 +36,9 @@ public final class EmbeddedFencegate implements AutoCloseable {
     private final Servers servers;
     private boolean isClosed;
 
-    private EmbeddedFencegate(final int nodes) throws IOException {
+    private EmbeddedFencegate(final int nodes, final IssuerRule issuer) throws IOException {
         directory = Files.createTempDirectory("fencegate-");
-        servers = new Servers(directory, nodes);
+        servers = new Servers(directory, nodes, issuer);
         try {
             servers.start();
         } catch (final Throwable failure) {
@@ -63,10 +67,24 @@ public final class EmbeddedFencegate implements AutoCloseable {
         if (nodes != 1 && nodes != 3 && nodes != 5) {
             throw new IllegalArgumentException("A sequencer has 1, 3 or 5 nodes, not " + nodes + ".");
         }
+        return start(nodes, IssuerRule.SEQUENCER);
+    }
+
+    /**
+     * Starts only a gateway, for the tokens of another lock service. Connect with {@link #url()} and that service.
+     *
+     * @param kind of the service
+     * @return the running instance; close it
+     */
+    public static EmbeddedFencegate startExternal(final Issuer.Kind kind) {
+        return start(0, new IssuerRule(Objects.requireNonNull(kind, "kind"), null));
+    }
+
+    private static EmbeddedFencegate start(final int nodes, final IssuerRule issuer) {
         JvmSetup.apply();
         for (int attempt = 1; ; attempt++) {
             try {
-                return new EmbeddedFencegate(nodes);
+                return new EmbeddedFencegate(nodes, issuer);
             } catch (final IOException unwritable) {
                 throw new UncheckedIOException("Cannot write to java.io.tmpdir", unwritable);
             } catch (final AeronException | IllegalStateException failure) {
@@ -144,6 +162,17 @@ public final class EmbeddedFencegate implements AutoCloseable {
     public synchronized void startGateway() {
         checkOpen();
         servers.startGateway();
+    }
+
+    /**
+     * Restarts the gateway with a token floor, as {@code --floor} does.
+     *
+     * @param floor the lowest token that it accepts from now on
+     */
+    public synchronized void restartGateway(final long floor) {
+        checkOpen();
+        servers.stopGateway();
+        servers.startGateway(new Floor(floor));
     }
 
     /** Stops all sequencer nodes and keeps their logs. */

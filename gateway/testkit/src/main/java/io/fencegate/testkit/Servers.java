@@ -6,8 +6,12 @@ import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
+import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
@@ -48,17 +52,21 @@ final class Servers implements AutoCloseable {
     private final int gatewayPort = FreePorts.inARow(HOST, 2);
     private final List<MemberEndpoints> members;
     private final Path directory;
+    private final IssuerRule issuer;
     private MediaDriver driver;
     private Gateway gateway;
 
-    Servers(final Path directory, final int nodes) {
+    Servers(final Path directory, final int nodes, final IssuerRule issuer) {
+        this.issuer = issuer;
         this.directory = directory;
-        this.members = FreePorts.find(HOST, nodes);
+        this.members = issuer.isExternal() ? List.of() : FreePorts.find(HOST, nodes);
     }
 
     void start() throws IOException {
         // The election runs while the gateway starts.
-        launchSequencer();
+        if (!issuer.isExternal()) {
+            launchSequencer();
+        }
         final MediaDriver.Context context = ClientDriverDirectories.newContext(directory)
                 .aeronDirectoryName(endpoints().aeronDirectory())
                 .threadingMode(ThreadingMode.SHARED)
@@ -69,14 +77,16 @@ final class Servers implements AutoCloseable {
                 context.sharedThreadFactory(Thread::new), new LocalDriver(context.aeronDirectoryName())));
         Files.createDirectories(journalDirectory());
         startGateway();
-        awaitLeader();
+        if (!issuer.isExternal()) {
+            awaitLeader();
+        }
         endpoints().write(directory);
     }
 
     LocalEndpoints endpoints() {
         return new LocalEndpoints(
                 directory.resolve("aeron").toString(),
-                MemberEndpoints.ingressEndpoints(members),
+                issuer.isExternal() ? null : MemberEndpoints.ingressEndpoints(members),
                 Endpoints.IPC_REQUESTS);
     }
 
@@ -95,6 +105,10 @@ final class Servers implements AutoCloseable {
     }
 
     void startGateway() {
+        startGateway(Floor.NONE);
+    }
+
+    void startGateway(final Floor floor) {
         if (gateway == null) {
             final GatewayConfig config = new GatewayConfig(
                     driver.aeronDirectoryName(),
@@ -105,9 +119,10 @@ final class Servers implements AutoCloseable {
                     FenceLimits.DEFAULT,
                     SessionLimits.DEFAULT,
                     Threading.SHARED.withWakeUps(),
-                    keys,
-                    CredentialBook.NONE);
-            gateway = Gateway.launch(config, (agent, cause) -> onFailure("gateway failed in " + agent, cause));
+                    issuer.isExternal() ? SealKey.Source.of() : keys,
+                    CredentialBook.NONE,
+                    new GatewayScope(issuer, Partition.WHOLE));
+            gateway = Gateway.launch(config, floor, (agent, cause) -> onFailure("gateway failed in " + agent, cause));
         }
     }
 

@@ -125,13 +125,18 @@ final class CheckpointFile implements AutoCloseable {
         entry.wrap(window.buffer(), block, header.blockLength(), header.version());
         final int nameLength = entry.resourceLength();
         final int nameOffset = block + header.blockLength() + NameEncodingDecoder.varDataEncodingOffset();
-        if (nameLength < WireLimits.NAME_LENGTH_MIN || nameOffset + nameLength > index + header.length()) {
+        final boolean knowsReclaims = header.version() >= ResourceEntryDecoder.reclaimedTokenSinceVersion();
+        if (nameLength < WireLimits.NAME_LENGTH_MIN && !knowsReclaims
+                || nameOffset + nameLength > index + header.length()) {
             return false;
         }
         resource.named(entry.handle(), window.buffer(), nameOffset, nameLength)
                 .fence(entry.token(), entry.clientId(), entry.seal(), entry.journaled() != 0)
                 .last(entry.lastToken(), entry.lastSequence(), (int) entry.lastPayloadCrc(), (int) entry.runningCrc())
                 .lastRecord(entry.lastGeneration(), entry.lastPosition(), entry.lastLocator());
+        if (knowsReclaims) {
+            resource.reclaimed(entry.reclaimedToken(), entry.reclaimJournaled() != 0);
+        }
         offset = align(offset + header.length());
         return true;
     }

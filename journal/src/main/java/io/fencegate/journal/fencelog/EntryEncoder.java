@@ -10,6 +10,7 @@ import io.fencegate.codecs.journal.CheckpointEncoder;
 import io.fencegate.codecs.journal.FenceEntryEncoder;
 import io.fencegate.codecs.journal.FenceLogHeaderEncoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
+import io.fencegate.codecs.journal.ReclaimEntryEncoder;
 import io.fencegate.codecs.journal.ResourceEntryEncoder;
 import io.fencegate.codecs.journal.SyncedPositionEncoder;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -33,6 +34,7 @@ final class EntryEncoder {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FenceLogHeaderEncoder logHeader = new FenceLogHeaderEncoder();
     private final FenceEntryEncoder fence = new FenceEntryEncoder();
+    private final ReclaimEntryEncoder reclaim = new ReclaimEntryEncoder();
     private final SyncedPositionEncoder synced = new SyncedPositionEncoder();
     private final CheckpointEncoder begins = new CheckpointEncoder();
     private final ResourceEntryEncoder entry = new ResourceEntryEncoder();
@@ -68,6 +70,13 @@ final class EntryEncoder {
         fence.head().fileOffset(fileOffset).syncedOffset(syncedOffset);
         fence.token(token).clientId(clientId).seal(seal).handle(handle).putResource(nameBuffer, nameOffset, nameLength);
         return finish(fence.limit());
+    }
+
+    ByteBuffer reclaim(final int handle, final long token) {
+        clear();
+        reclaim.wrapAndApplyHeader(buffer, 0, header).token(token).handle(handle);
+        reclaim.head().fileOffset(fileOffset).syncedOffset(syncedOffset);
+        return finish(reclaim.limit());
     }
 
     ByteBuffer synced(final long count, final long position, final long offset) {
@@ -113,6 +122,8 @@ final class EntryEncoder {
                 .runningCrc(resource.runningCrc() & UNSIGNED)
                 .handle(resource.handle())
                 .journaled((short) (resource.isJournaled() ? 1 : 0))
+                .reclaimJournaled((short) (resource.isReclaimJournaled() ? 1 : 0))
+                .reclaimedToken(resource.reclaimedToken())
                 .putResource(name, 0, name.capacity());
         return finish(entry.limit());
     }

@@ -9,6 +9,7 @@ import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.FenceLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import org.agrona.CloseHelper;
@@ -147,16 +148,32 @@ public final class FenceLog implements AutoCloseable {
             final DirectBuffer nameBuffer,
             final int nameOffset,
             final int nameLength) {
+        return write(next().fence(handle, token, clientId, seal, nameBuffer, nameOffset, nameLength));
+    }
+
+    /**
+     * Appends a reclaimed fence. The event loop's thread.
+     *
+     * @param handle that becomes vacant
+     * @param token of its fence
+     * @return the offset after the entry
+     */
+    public long appendReclaim(final int handle, final long token) {
+        return write(next().reclaim(handle, token));
+    }
+
+    private EntryEncoder next() {
         checkNotBroken();
         if (!fitsHere()) {
             goOnInNextFile();
         }
+        return entryEncoder.at(appendedOffset, syncedOffset);
+    }
+
+    private long write(final ByteBuffer entry) {
         final long offset = appendedOffset;
-        entryEncoder.at(offset, syncedOffset);
         try {
-            final int length = appending.write(
-                    entryEncoder.fence(handle, token, clientId, seal, nameBuffer, nameOffset, nameLength),
-                    appendingOffset);
+            final int length = appending.write(entry, appendingOffset);
             appendingOffset += length;
             appendedOffset = offset + length;
             return offset + length;

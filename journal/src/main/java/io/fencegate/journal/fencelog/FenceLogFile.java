@@ -12,6 +12,7 @@ import io.fencegate.codecs.journal.FenceEntryDecoder;
 import io.fencegate.codecs.journal.FenceLogHeaderDecoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.NameEncodingDecoder;
+import io.fencegate.codecs.journal.ReclaimEntryDecoder;
 import io.fencegate.codecs.journal.SyncedPositionDecoder;
 import io.fencegate.journal.recovery.EntryView;
 import io.fencegate.journal.recovery.JournalCorruptException;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 final class FenceLogFile implements AutoCloseable {
     private final FileWindow window;
     private final FenceEntryDecoder fence = new FenceEntryDecoder();
+    private final ReclaimEntryDecoder reclaim = new ReclaimEntryDecoder();
     private long offset = ENTRIES_OFFSET;
     private boolean behindDefect;
     private long journalId;
@@ -141,6 +143,9 @@ final class FenceLogFile implements AutoCloseable {
 
     private boolean decode(final int index, final long begin, final EntryView entry) {
         final MessageHeaderDecoder header = window.header();
+        if (header.templateId() == ReclaimEntryDecoder.TEMPLATE_ID) {
+            return decodeReclaim(index, begin, entry);
+        }
         if (header.templateId() != FenceEntryDecoder.TEMPLATE_ID) {
             return false;
         }
@@ -165,6 +170,22 @@ final class FenceLogFile implements AutoCloseable {
                         align(found + header.length()),
                         fence.head().fileOffset(),
                         fence.head().syncedOffset());
+        return true;
+    }
+
+    private boolean decodeReclaim(final int index, final long begin, final EntryView entry) {
+        final MessageHeaderDecoder header = window.header();
+        if (header.length() < JournalLimits.HEADER_LENGTH + ReclaimEntryDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        reclaim.wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
+        final long found = begin + offset - ENTRIES_OFFSET;
+        entry.reclaim(reclaim.handle(), reclaim.token())
+                .found(
+                        found,
+                        align(found + header.length()),
+                        reclaim.head().fileOffset(),
+                        reclaim.head().syncedOffset());
         return true;
     }
 

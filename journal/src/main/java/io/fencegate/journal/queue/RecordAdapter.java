@@ -4,6 +4,7 @@ import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.journal.FenceRaisedDecoder;
+import io.fencegate.codecs.journal.FenceReclaimedDecoder;
 import io.fencegate.codecs.journal.GenerationStartedDecoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.NameEncodingDecoder;
@@ -30,6 +31,7 @@ public final class RecordAdapter {
     private final RecordHeadDecoder head = new RecordHeadDecoder();
     private final GenerationStartedDecoder started = new GenerationStartedDecoder();
     private final FenceRaisedDecoder raised = new FenceRaisedDecoder();
+    private final FenceReclaimedDecoder reclaimed = new FenceReclaimedDecoder();
     private final WriteAcceptedDecoder accepted = new WriteAcceptedDecoder();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
     private int salt;
@@ -124,6 +126,19 @@ public final class RecordAdapter {
                 raised.wrap(buffer, block, blockLength, version);
                 record.clear(RecordView.Kind.FENCE_RAISED).grant(raised.token(), raised.clientId(), raised.seal());
                 return decodeNames(buffer, block + blockLength, end, FenceRaisedDecoder.labelSinceVersion(), record);
+            case FenceReclaimedDecoder.TEMPLATE_ID:
+                if (blockLength != actingLength(FenceReclaimedDecoder.BLOCK_LENGTH) || block + blockLength != end) {
+                    return false;
+                }
+                record.clear(RecordView.Kind.FENCE_RECLAIMED)
+                        .grant(
+                                reclaimed
+                                        .wrap(buffer, block, blockLength, version)
+                                        .token(),
+                                0,
+                                0);
+                return true;
+
             case WriteAcceptedDecoder.TEMPLATE_ID:
                 return decodeAccepted(buffer, block, end, record);
             case RequestRefusedDecoder.TEMPLATE_ID:

@@ -107,7 +107,7 @@ public final class CheckpointOrder {
                 fileNumber = fenceLog.fileNumber();
                 fileBegin = end;
             }
-            if (entry.kind() != EntryView.Kind.FENCE || !ledger.holds(entry.handle(), entry.token())) {
+            if (!ledger.holds(entry)) {
                 return;
             }
             end = entry.endOffset();

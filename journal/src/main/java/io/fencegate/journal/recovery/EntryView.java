@@ -15,7 +15,10 @@ public final class EntryView {
         /** Nothing that could be read: {@link EntryView#defect()} says why. */
         DEFECT,
         /** A fence. */
-        FENCE
+        FENCE,
+
+        /** A reclaimed fence. */
+        RECLAIM
     }
 
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
@@ -88,6 +91,23 @@ public final class EntryView {
         this.clientId = clientId;
         this.seal = seal;
         name.wrap(buffer, offset, length);
+        return this;
+    }
+
+    /**
+     * Fills in a reclaimed fence.
+     *
+     * @param handle that becomes vacant
+     * @param token of its fence
+     * @return this
+     */
+    public EntryView reclaim(final int handle, final long token) {
+        kind = Kind.RECLAIM;
+        this.handle = handle;
+        this.token = token;
+        clientId = 0;
+        seal = 0;
+        name.wrap(0, 0);
         return this;
     }
 

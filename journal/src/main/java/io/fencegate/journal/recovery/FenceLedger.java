@@ -10,6 +10,7 @@ import static io.fencegate.journal.recovery.ResourceMemory.LAST_TOKEN;
 import static io.fencegate.journal.recovery.ResourceMemory.LOGGED_CLIENT_ID;
 import static io.fencegate.journal.recovery.ResourceMemory.LOGGED_SEAL;
 import static io.fencegate.journal.recovery.ResourceMemory.LOGGED_TOKEN;
+import static io.fencegate.journal.recovery.ResourceMemory.RECLAIMED_TOKEN;
 import static io.fencegate.journal.recovery.ResourceMemory.RUNNING_CRC;
 import static io.fencegate.journal.recovery.ResourceMemory.SEAL;
 import static io.fencegate.journal.recovery.ResourceMemory.TOKEN;
@@ -21,6 +22,9 @@ import org.agrona.UnsafeApi;
  * All resources as fence log and journal tell them, and what neither may contradict: handles are given densely, one to a
  * name; tokens never fall (S3); sequences under one token are 1, 2, 3 … (S4). Both remember the same opens in the same
  * order, so one may only know more than the other: the fence is the higher of both.
+ *
+ * <p>A reclaim ends a handle's name. Whichever of the two is read second may still mention that name, and is skipped there:
+ * a handle's tokens rise across names, so such a fence has a token up to the reclaimed one.
  *
  * <p>The fence log is read first. Every method that takes something returns what is wrong with it in words, or null.
  * Kept outside the heap. One thread.
@@ -55,6 +59,7 @@ public final class FenceLedger implements AutoCloseable {
             return wrong;
         }
         final long slot = memory.slot(resource.handle());
+        putReclaimed(slot, resource.reclaimedToken(), resource.isReclaimJournaled());
         if (resource.isJournaled()) {
             putGrant(slot + TOKEN, slot + CLIENT_ID, slot + SEAL, resource);
         } else {
@@ -87,11 +92,18 @@ public final class FenceLedger implements AutoCloseable {
     /**
      * Takes a fence of the fence log.
      *
-     * @param entry that holds a fence
+     * @param entry that holds a fence or a reclaim
      * @return what is wrong with it, or null
      */
     public String apply(final EntryView entry) {
         final int handle = entry.handle();
+        if (entry.kind() == EntryView.Kind.RECLAIM) {
+            return handle < 0 || handle >= logged ? unknown(handle, logged) : reclaim(handle, entry.token(), false);
+        }
+        if (isReclaimed(handle, entry.token())) {
+            logged = Math.max(logged, handle + 1);
+            return null;
+        }
         final String wrong = checkRaised(handle, logged, LOGGED_TOKEN, entry.token(), entry.name());
         if (wrong == null) {
             logged = Math.max(logged, handle + 1);
@@ -112,6 +124,9 @@ public final class FenceLedger implements AutoCloseable {
      */
     String raise(final FenceState resource) {
         final int handle = resource.handle();
+        if (resource.isVacant()) {
+            return null;
+        }
         final String wrong = introduced(handle, resource.name());
         if (wrong != null) {
             return wrong;
@@ -120,6 +135,57 @@ public final class FenceLedger implements AutoCloseable {
         final long slot = memory.slot(handle);
         putGrant(slot + LOGGED_TOKEN, slot + LOGGED_CLIENT_ID, slot + LOGGED_SEAL, resource);
         return contradiction(handle, slot);
+    }
+
+    /**
+     * Makes a handle vacant, unless that is already known.
+     *
+     * @param isJournaled whether the journal says so, or only the fence log
+     * @return what is wrong with it, or null
+     */
+    String reclaim(final int handle, final long token, final boolean isJournaled) {
+        if (handle < 0 || token <= 0) {
+            return "invalid reclaim: handle=" + handle + " token=" + token;
+        }
+        // After power loss, reclaims are journaled before the fences that first used their handles.
+        while (memory.size() <= handle) {
+            memory.addVacant();
+        }
+        journaled = isJournaled ? Math.max(journaled, handle + 1) : journaled;
+        final long slot = memory.slot(handle);
+        if (token > reclaimedToken(slot)) {
+            final long fence = Math.max(UnsafeApi.getLong(slot + TOKEN), UnsafeApi.getLong(slot + LOGGED_TOKEN));
+            if (token < fence) {
+                return "S3 is violated, a reclaim is below the fence: handle=" + handle + " token=" + token + " fence="
+                        + fence;
+            }
+            memory.vacate(handle);
+            putReclaimed(slot, token, isJournaled);
+        } else if (token == reclaimedToken(slot) && isJournaled) {
+            putReclaimed(slot, token, true);
+        }
+        return null;
+    }
+
+    private static void putReclaimed(final long slot, final long token, final boolean isJournaled) {
+        UnsafeApi.putLong(slot + RECLAIMED_TOKEN, isJournaled ? token : -token);
+    }
+
+    private static long reclaimedToken(final long slot) {
+        return Math.abs(UnsafeApi.getLong(slot + RECLAIMED_TOKEN));
+    }
+
+    private static boolean isReclaimJournaled(final long slot) {
+        return UnsafeApi.getLong(slot + RECLAIMED_TOKEN) >= 0;
+    }
+
+    private boolean isReclaimed(final int handle, final long token) {
+        return handle >= 0 && handle < memory.size() && token > 0 && token <= reclaimedToken(memory.slot(handle));
+    }
+
+    /** Whether a record is of a resource whose reclaim the fence log has reported, and the journal has yet to. */
+    private boolean precedesReclaim(final RecordView record) {
+        return isReclaimed(record.handle(), record.token()) && !isReclaimJournaled(memory.slot(record.handle()));
     }
 
     private static String contradiction(final int handle, final long slot) {
@@ -143,6 +209,7 @@ public final class FenceLedger implements AutoCloseable {
         return switch (record.kind()) {
             case WRITE_ACCEPTED -> accepted(record);
             case FENCE_RAISED -> raised(record);
+            case FENCE_RECLAIMED -> reclaim(record.handle(), record.token(), true);
             case REQUEST_REFUSED -> record.handle() == RecordView.NO_HANDLE ? null : unknown(record.handle());
             case GENERATION_STARTED -> floored(record.token());
             case DEFECT -> record.defect();
@@ -166,6 +233,10 @@ public final class FenceLedger implements AutoCloseable {
     private String raised(final RecordView record) {
         final int handle = record.handle();
         final long token = record.token();
+        if (precedesReclaim(record)) {
+            journaled = Math.max(journaled, handle + 1);
+            return null;
+        }
         final String wrong = checkRaised(handle, journaled, TOKEN, token, record.bytes());
         if (wrong != null) {
             return wrong;
@@ -187,11 +258,12 @@ public final class FenceLedger implements AutoCloseable {
         if (handle < 0 || handle > known) {
             return unknown(handle, known);
         }
-        final String wrong = introduced(handle, name);
+        final String wrong = name.capacity() == 0 ? "a fence has no name: handle=" + handle : introduced(handle, name);
         if (wrong != null) {
             return wrong;
         }
-        final long fence = UnsafeApi.getLong(memory.slot(handle) + tokenOffset);
+        final long slot = memory.slot(handle);
+        final long fence = Math.max(UnsafeApi.getLong(slot + tokenOffset), reclaimedToken(slot));
         return token > fence
                 ? null
                 : "S3 is violated, the fence does not increase: handle=" + handle + " token=" + token + " fence="
@@ -199,11 +271,14 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     private String introduced(final int handle, final DirectBuffer name) {
-        if (handle < memory.size()) {
+        if (handle == memory.size()) {
+            memory.addVacant();
+        }
+        if (!memory.isVacant(handle)) {
             return memory.isNamed(handle, name) ? null : "one handle has two names: handle=" + handle;
         }
-        final int other = memory.add(name);
-        return other == handle ? null : "one name has two handles: handle=" + handle + " other=" + (-1 - other);
+        final int other = name.capacity() == 0 ? handle : memory.assign(handle, name);
+        return other == handle ? null : "one name has two handles: handle=" + handle + " other=" + other;
     }
 
     private String accepted(final RecordView record) {
@@ -214,6 +289,9 @@ public final class FenceLedger implements AutoCloseable {
         final long slot = memory.slot(handle);
         final long token = UnsafeApi.getLong(slot + TOKEN);
         if (record.token() != token) {
+            if (precedesReclaim(record)) {
+                return null;
+            }
             return "S3 is violated, a write's token differs from the fence: handle=" + handle + " token="
                     + record.token() + " fence=" + token;
         }
@@ -229,7 +307,7 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putLong(slot + LAST_TOKEN, token);
         UnsafeApi.putLong(slot + LAST_SEQUENCE, record.sequence());
         UnsafeApi.putLong(slot + LAST_POSITION, record.position());
-        UnsafeApi.putLong(slot + LAST_LOCATOR, record.locator());
+        UnsafeApi.putLong(slot + LAST_LOCATOR, record.isDeletion() ? FenceState.DELETION_LOCATOR : record.locator());
         UnsafeApi.putLong(slot + LAST_GENERATION, record.generation());
         UnsafeApi.putInt(slot + LAST_PAYLOAD_CRC, record.payloadCrc());
         UnsafeApi.putInt(
@@ -250,7 +328,7 @@ public final class FenceLedger implements AutoCloseable {
         return floor;
     }
 
-    /** Resources so far. @return count; their handles are 0 to size - 1 */
+    /** {@return the number of handles so far, including vacant ones; they are 0 to size - 1} */
     public int size() {
         return memory.size();
     }
@@ -260,20 +338,26 @@ public final class FenceLedger implements AutoCloseable {
         return memory.nameBytes();
     }
 
-    /** Fences that only the fence log knows at their height. @return count */
+    /** Handles whose fence or reclaim only the fence log knows. @return count */
     public int unjournaled() {
         int count = 0;
         for (int handle = 0; handle < memory.size(); handle++) {
-            if (!isJournaled(memory.slot(handle))) {
+            if (!isJournaled(memory.slot(handle)) || !isReclaimJournaled(memory.slot(handle))) {
                 count++;
             }
         }
         return count;
     }
 
-    /** Whether the journal holds a fence that the fence log tells, or a higher one. */
-    boolean holds(final int handle, final long token) {
-        return handle >= 0 && handle < memory.size() && token <= UnsafeApi.getLong(memory.slot(handle) + TOKEN);
+    /** Whether a checkpoint of this ledger makes an entry of the fence log unnecessary. */
+    boolean holds(final EntryView entry) {
+        final int handle = entry.handle();
+        if (entry.kind() == EntryView.Kind.DEFECT || handle < 0 || handle >= memory.size()) {
+            return false;
+        }
+        return isReclaimed(handle, entry.token())
+                || entry.kind() == EntryView.Kind.FENCE
+                        && entry.token() <= UnsafeApi.getLong(memory.slot(handle) + TOKEN);
     }
 
     private static boolean isJournaled(final long slot) {
@@ -299,7 +383,8 @@ public final class FenceLedger implements AutoCloseable {
                 UnsafeApi.getLong(slot + (isJournaled ? CLIENT_ID : LOGGED_CLIENT_ID)),
                 UnsafeApi.getLong(slot + (isJournaled ? SEAL : LOGGED_SEAL)),
                 isJournaled);
-        return resource.last(
+        return resource.reclaimed(reclaimedToken(slot), isReclaimJournaled(slot))
+                .last(
                         UnsafeApi.getLong(slot + LAST_TOKEN),
                         UnsafeApi.getLong(slot + LAST_SEQUENCE),
                         UnsafeApi.getInt(slot + LAST_PAYLOAD_CRC),

@@ -68,9 +68,12 @@ public final class FenceLogAudit {
 
     private boolean agrees() {
         if (told.handle() >= replayed.size()) {
-            return !told.isJournaled();
+            return !told.isJournaled() || !told.isReclaimJournaled();
         }
         replayed.read(told.handle(), found);
+        if (!told.isReclaimJournaled()) {
+            return told.reclaimedToken() >= found.token() && told.lastPosition() == 0;
+        }
         final boolean isSameRecord = told.lastToken() == found.lastToken()
                 && told.lastSequence() == found.lastSequence()
                 && told.lastPosition() == found.lastPosition()
@@ -81,7 +84,8 @@ public final class FenceLogAudit {
                 && told.seal() == found.seal()
                 && told.runningCrc() == found.runningCrc();
         return isSameRecord
-                && told.name().equals(found.name())
+                && told.reclaimedToken() == found.reclaimedToken()
+                && (told.name().equals(found.name()) || found.isVacant() && !told.isJournaled())
                 && (told.isJournaled() ? isSameFence : told.token() > found.token());
     }
 

@@ -10,6 +10,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Mutable and reused; one thread. What a resource without an accepted record does not have is 0.
  */
 public final class FenceState {
+    /** The locator of a deletion, which is never read back. */
+    static final long DELETION_LOCATOR = -1;
+
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private int handle;
     private long token;
@@ -23,6 +26,8 @@ public final class FenceState {
     private long lastGeneration;
     private long lastPosition;
     private long lastLocator;
+    private long reclaimedToken;
+    private boolean isReclaimJournaled = true;
 
     /** A view of nothing. */
     public FenceState() {}
@@ -42,6 +47,19 @@ public final class FenceState {
         clientId = newClientId;
         seal = newSeal;
         journaled = isJournaled;
+        return reclaimed(0, true);
+    }
+
+    /**
+     * Fills in what the handle was used for before. Call it after {@link #fence}.
+     *
+     * @param newToken of the last fence that was reclaimed from the handle, or 0
+     * @param isJournaled whether the journal holds that reclaim, or only the fence log does
+     * @return this
+     */
+    public FenceState reclaimed(final long newToken, final boolean isJournaled) {
+        reclaimedToken = newToken;
+        isReclaimJournaled = isJournaled;
         return this;
     }
 
@@ -166,5 +184,25 @@ public final class FenceState {
     /** Locator of the last accepted record. @return 0 if there is none */
     public long lastLocator() {
         return lastLocator;
+    }
+
+    /** {@return the token of the last fence that was reclaimed from this handle, or 0} */
+    public long reclaimedToken() {
+        return reclaimedToken;
+    }
+
+    /** {@return false if only the fence log holds the handle's last reclaim} */
+    public boolean isReclaimJournaled() {
+        return isReclaimJournaled;
+    }
+
+    /** {@return whether the handle names no resource} */
+    public boolean isVacant() {
+        return name.capacity() == 0;
+    }
+
+    /** {@return whether there is a last accepted record, and it is not a deletion} */
+    public boolean hasRecord() {
+        return lastPosition > 0 && lastLocator != DELETION_LOCATOR;
     }
 }

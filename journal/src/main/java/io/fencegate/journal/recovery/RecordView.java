@@ -14,6 +14,8 @@ public final class RecordView {
     /** The handle of a record that has no resource, or whose resource was never opened. */
     public static final int NO_HANDLE = -1;
 
+    private static final int DELETION_CRC = -1;
+
     /** The type of a record. */
     public enum Kind {
         /** Undecodable data, described by {@link RecordView#defect()}. A journal reader never delivers this kind. */
@@ -25,7 +27,10 @@ public final class RecordView {
         /** The gateway accepted a write. */
         WRITE_ACCEPTED,
         /** The gateway refused a request and recorded it for auditing. */
-        REQUEST_REFUSED
+        REQUEST_REFUSED,
+
+        /** A fence without a record was removed from a full table. Its handle may be given to another resource. */
+        FENCE_RECLAIMED
     }
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
@@ -436,5 +441,10 @@ public final class RecordView {
 
     private static String text(final DirectBuffer utf8) {
         return utf8.capacity() == 0 ? "" : utf8.getStringWithoutLengthUtf8(0, utf8.capacity());
+    }
+
+    /** {@return whether this is an accepted write that deletes its resource; it has no payload} */
+    public boolean isDeletion() {
+        return kind == Kind.WRITE_ACCEPTED && payloadCrc == DELETION_CRC && bytes.capacity() == 0;
     }
 }

@@ -5,7 +5,7 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Names and slots of all resources, outside the heap, in the order of their handles: about 140 bytes for a name of 24.
+ * Names and slots of all resources, outside the heap, in the order of their handles: about 150 bytes for a name of 24.
  *
  * <pre>
  *    0                              8
@@ -22,10 +22,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +------------------------------+------------------------------+
  * 80|         loggedToken          |        loggedClientId        |  as the fence log tells them
  *   +------------------------------+------------------------------+
- * 96|          loggedSeal          |
- *   +------------------------------+
+ * 96|          loggedSeal          |        reclaimedToken        |  negative while only the fence log has that reclaim
+ *   +------------------------------+------------------------------+
  *
- *  name    length (1 byte) | bytes
+ *  name    length (1 byte) | bytes; length 0 for a vacant handle
  *  index   a handle + 1 in each place, open addressing, at most every second place taken; 0 = free
  * </pre>
  *
@@ -45,18 +45,21 @@ final class ResourceMemory implements AutoCloseable {
     static final int LOGGED_TOKEN = 80;
     static final int LOGGED_CLIENT_ID = 88;
     static final int LOGGED_SEAL = 96;
+    static final int RECLAIMED_TOKEN = 104;
 
     private static final int NAME_OFFSET = 56;
-    private static final int SLOT_LENGTH = 104;
+    private static final int SLOT_LENGTH = 112;
     private static final long PLACES_FIRST = 1 << 10;
+    private static final long NAMES_SLACK = 64 << 10;
 
     private final NameHash hash;
     private final GrowingMemory slots = new GrowingMemory();
-    private final GrowingMemory names = new GrowingMemory();
+    private GrowingMemory names = new GrowingMemory();
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private GrowingMemory index = new GrowingMemory();
     private long places;
     private long namesLength;
+    private long nameBytes;
     private int size;
 
     ResourceMemory(final long seed) {
@@ -69,7 +72,7 @@ final class ResourceMemory implements AutoCloseable {
 
     /** Bytes of all names together. */
     long nameBytes() {
-        return namesLength - size;
+        return nameBytes;
     }
 
     /** Address of a slot: valid until the next resource is added. */
@@ -77,7 +80,7 @@ final class ResourceMemory implements AutoCloseable {
         return slots.address() + (long) handle * SLOT_LENGTH;
     }
 
-    /** Points at a resource's name: valid until the next resource is added. */
+    /** Points at a resource's name: valid until the next name is assigned or removed. */
     void name(final int handle, final UnsafeBuffer view) {
         final long at = names.address() + UnsafeApi.getLong(slot(handle) + NAME_OFFSET);
         view.wrap(at + 1, UnsafeApi.getByte(at) & 0xFF);
@@ -96,34 +99,105 @@ final class ResourceMemory implements AutoCloseable {
         return true;
     }
 
-    /** Adds a resource, all zeros but its name. Returns its handle; or, if there is such a name, -1 - the other's handle. */
-    int add(final DirectBuffer bytes) {
+    boolean isVacant(final int handle) {
+        name(handle, name);
+        return name.capacity() == 0;
+    }
+
+    /** Adds a vacant handle whose slot is all zeros. */
+    void addVacant() {
         if (2L * (size + 1) > places) {
             growIndex();
         }
+        slots.ensure((size + 1L) * SLOT_LENGTH);
+        names.ensure(namesLength + 1);
+        UnsafeApi.setMemory(slot(size), SLOT_LENGTH, (byte) 0);
+        UnsafeApi.putLong(slot(size) + NAME_OFFSET, namesLength);
+        UnsafeApi.putByte(names.address() + namesLength++, (byte) 0);
+        size++;
+    }
+
+    /** Names a vacant handle. Returns that handle; or, if another one has this name, the other. */
+    int assign(final int handle, final DirectBuffer bytes) {
         long place = placeOf(bytes);
-        int found = handleAt(place);
-        while (found >= 0 && !isNamed(found, bytes)) {
+        while (handleAt(place) >= 0) {
+            if (isNamed(handleAt(place), bytes)) {
+                return handleAt(place);
+            }
             place = next(place);
-            found = handleAt(place);
         }
-        if (found >= 0) {
-            return -1 - found;
+        if (namesLength > 2 * (nameBytes + size) + NAMES_SLACK) {
+            compactNames();
         }
-        final int handle = size;
-        slots.ensure((handle + 1L) * SLOT_LENGTH);
-        UnsafeApi.setMemory(slot(handle), SLOT_LENGTH, (byte) 0);
-        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, namesLength);
         names.ensure(namesLength + 1 + bytes.capacity());
         final long at = names.address() + namesLength;
+        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, namesLength);
         UnsafeApi.putByte(at, (byte) bytes.capacity());
         for (int i = 0; i < bytes.capacity(); i++) {
             UnsafeApi.putByte(at + 1 + i, bytes.getByte(i));
         }
         namesLength += 1 + bytes.capacity();
-        size++;
-        UnsafeApi.putInt(index.address() + place * Integer.BYTES, handle + 1);
+        nameBytes += bytes.capacity();
+        putHandle(place, handle);
         return handle;
+    }
+
+    /** Removes a handle's name, and clears its slot. */
+    void vacate(final int handle) {
+        final long nameOffset = UnsafeApi.getLong(slot(handle) + NAME_OFFSET);
+        if (!isVacant(handle)) {
+            nameBytes -= name.capacity();
+            unindex(handle);
+            UnsafeApi.putByte(names.address() + nameOffset, (byte) 0);
+        }
+        UnsafeApi.setMemory(slot(handle), SLOT_LENGTH, (byte) 0);
+        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, nameOffset);
+    }
+
+    /** Takes out the rest of the handle's run of places too, and puts those back, so that no search ends early. */
+    private void unindex(final int handle) {
+        long place = placeOf(handle);
+        while (handleAt(place) != handle) {
+            place = next(place);
+        }
+        for (int other = handle; other >= 0; other = handleAt(place)) {
+            putHandle(place, -1);
+            if (other != handle) {
+                reindex(other);
+            }
+            place = next(place);
+        }
+    }
+
+    private void reindex(final int handle) {
+        long place = placeOf(handle);
+        while (handleAt(place) >= 0) {
+            place = next(place);
+        }
+        putHandle(place, handle);
+    }
+
+    private void compactNames() {
+        final GrowingMemory compacted = new GrowingMemory();
+        compacted.ensure(nameBytes + size);
+        namesLength = 0;
+        for (int handle = 0; handle < size; handle++) {
+            name(handle, name);
+            UnsafeApi.copyMemory(name.addressOffset() - 1, compacted.address() + namesLength, 1 + name.capacity());
+            UnsafeApi.putLong(slot(handle) + NAME_OFFSET, namesLength);
+            namesLength += 1 + name.capacity();
+        }
+        names.close();
+        names = compacted;
+    }
+
+    private void putHandle(final long place, final int handle) {
+        UnsafeApi.putInt(index.address() + place * Integer.BYTES, handle + 1);
+    }
+
+    private long placeOf(final int handle) {
+        name(handle, name);
+        return placeOf(name);
     }
 
     private void growIndex() {
@@ -133,12 +207,9 @@ final class ResourceMemory implements AutoCloseable {
         index.ensure(places * Integer.BYTES);
         UnsafeApi.setMemory(index.address(), places * Integer.BYTES, (byte) 0);
         for (int handle = 0; handle < size; handle++) {
-            name(handle, name);
-            long place = placeOf(name);
-            while (handleAt(place) >= 0) {
-                place = next(place);
+            if (!isVacant(handle)) {
+                reindex(handle);
             }
-            UnsafeApi.putInt(index.address() + place * Integer.BYTES, handle + 1);
         }
     }
 
@@ -161,6 +232,7 @@ final class ResourceMemory implements AutoCloseable {
         index.close();
         places = 0;
         namesLength = 0;
+        nameBytes = 0;
         size = 0;
     }
 }

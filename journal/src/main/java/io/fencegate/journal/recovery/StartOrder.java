@@ -22,6 +22,12 @@ public final class StartOrder {
         steps.makeGeneration(plan.generationNext(), plan.position(), plan.end().crc());
         steps.appendGenerationStarted(plan.floor());
         final FenceState resource = new FenceState();
+        // Reclaims first, because a name may have moved to another handle.
+        for (int handle = 0; plan.unjournaled() > 0 && handle < ledger.size(); handle++) {
+            if (!ledger.read(handle, resource).isReclaimJournaled()) {
+                steps.appendReclaim(handle, resource.reclaimedToken());
+            }
+        }
         for (int handle = 0; plan.unjournaled() > 0 && handle < ledger.size(); handle++) {
             if (!ledger.read(handle, resource).isJournaled()) {
                 steps.appendFence(resource);

@@ -44,6 +44,16 @@ public interface StartSteps {
      */
     void appendFence(FenceState resource);
 
+    /**
+     * Journals a reclaim that only the fence log held. Steps for a journal without reclaims need not implement it.
+     *
+     * @param handle that became vacant
+     * @param token of its fence
+     */
+    default void appendReclaim(final int handle, final long token) {
+        throw new UnsupportedOperationException("cannot journal a reclaimed fence: handle=" + handle);
+    }
+
     /** Brings the generation to disk: records, files and the names that lead to them. */
     void syncGeneration();
 }

@@ -100,6 +100,11 @@ public final class TailCut {
     private void raise(final FenceLedger kept, final FenceLedger logged) {
         String wrong = kept.floored(logged.floor());
         final FenceState resource = new FenceState();
+        // Reclaims first, because a name may have moved to another handle.
+        for (int handle = 0; wrong == null && handle < logged.size(); handle++) {
+            final long reclaimed = logged.read(handle, resource).reclaimedToken();
+            wrong = reclaimed == 0 ? null : kept.reclaim(handle, reclaimed, false);
+        }
         for (int handle = 0; wrong == null && handle < logged.size(); handle++) {
             wrong = kept.raise(logged.read(handle, resource));
         }

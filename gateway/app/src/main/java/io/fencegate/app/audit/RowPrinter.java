@@ -46,7 +46,7 @@ final class RowPrinter {
         cell(Column.POSITION, Long.toString(record.position()));
         cell(Column.GENERATION, Long.toString(record.generation()));
         cell(Column.TIME, time(record.timestampNs()));
-        cell(Column.KIND, word(kind));
+        cell(Column.KIND, record.isDeletion() ? "resourceDeleted" : word(kind));
         cell(Column.RESOURCE, resource);
         cell(Column.TOKEN, token);
         cell(Column.TERM, hasToken ? Long.toString(Token.term(record.token())) : "");
@@ -112,6 +112,7 @@ final class RowPrinter {
         return switch (kind) {
             case GENERATION_STARTED -> "generationStarted";
             case FENCE_RAISED -> "fenceRaised";
+            case FENCE_RECLAIMED -> "fenceReclaimed";
             case WRITE_ACCEPTED -> "writeAccepted";
             case REQUEST_REFUSED -> "requestRefused";
             case DEFECT -> throw new IllegalStateException("not a verified record: kind=" + kind);

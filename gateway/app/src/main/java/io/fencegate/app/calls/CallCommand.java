@@ -24,6 +24,7 @@ import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
@@ -33,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +105,9 @@ public abstract class CallCommand implements Callable<Integer> {
             throw Refusals.of(unreached, options.directory(terminal));
         } catch (final FencegateException refused) {
             explainRequiredSignature(refused);
-            throw Refusals.of(refused, options.directory(terminal));
+            throw hasExternalToken()
+                    ? Refusals.ofExternal(refused, options.directory(terminal))
+                    : Refusals.of(refused, options.directory(terminal));
         } finally {
             progress.close();
         }
@@ -232,7 +236,10 @@ public abstract class CallCommand implements Callable<Integer> {
         final String ticket = given != null ? given : terminal.environment().get(TICKET_VARIABLE);
         if (ticket == null) {
             throw new CommandException(
-                    ExitCode.USAGE, "no ticket: pass the one that acquire printed, or set " + TICKET_VARIABLE);
+                    ExitCode.USAGE,
+                    configuration.get(Settings.TOKENS_ISSUER).isExternal()
+                            ? "no token: pass --token N, the number of your lock"
+                            : "no ticket: pass the one that acquire printed, or set " + TICKET_VARIABLE);
         }
         return requireTicket(ticket);
     }
@@ -286,6 +293,21 @@ public abstract class CallCommand implements Callable<Integer> {
     }
 
     /** A missing signature has the verdict of wrong credentials, though these may be right. */
+    /** The issuer of a token that is given without one. */
+    Issuer configuredIssuer() {
+        return Objects.requireNonNullElse(
+                configuration.get(Settings.TOKENS_ISSUER).issuer(), Issuer.UNNAMED);
+    }
+
+    /**
+     * Tells whether this command writes with an external token, whose refusals need other advice.
+     *
+     * @return false unless it is overridden
+     */
+    protected boolean hasExternalToken() {
+        return false;
+    }
+
     private void explainRequiredSignature(final FencegateException failure) {
         final boolean isLogin = failure instanceof LoginRefusedException login
                         && login.refusal() == LoginRefusal.WRONG_CREDENTIALS
@@ -357,6 +379,17 @@ public abstract class CallCommand implements Callable<Integer> {
         final boolean known = side != Side.GATEWAY
                 ? !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
                 : !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        if (!known
+                && side != Side.GATEWAY
+                && configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "this command needs a sequencer, but tokens.issuer=" + configuration.get(Settings.TOKENS_ISSUER)
+                            + "; take the lock there, and use: fencegate write --token");
+        }
+        if (!known && side != Side.GATEWAY && options.hasRemoteUrl()) {
+            throw new CommandException(ExitCode.USAGE, "the connection string names no sequencer; add its hosts");
+        }
         if (!known && options.hasRemoteUrl()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE, "the connection string names no gateway; add gateway=HOST to it");

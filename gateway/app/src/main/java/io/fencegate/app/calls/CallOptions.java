@@ -89,7 +89,7 @@ public final class CallOptions {
         url = parseUrl(terminal);
         final List<Source> defaults = new ArrayList<>();
         final Path endpoints = LocalEndpoints.file(directory(terminal));
-        if (url.sequencerEndpoints().isEmpty() && Files.isRegularFile(endpoints)) {
+        if (url.isLocal() && Files.isRegularFile(endpoints)) {
             defaults.add(Source.file(endpoints));
         }
         final Map<String, String> flags = new LinkedHashMap<>();
@@ -125,7 +125,7 @@ public final class CallOptions {
 
     /** Returns whether a connection string names the sequencer, so that the local system is not used. */
     boolean hasRemoteUrl() {
-        return url.sequencerEndpoints().isPresent();
+        return !url.isLocal();
     }
 
     private ConnectionString parseUrl(final Terminal terminal) {

@@ -194,7 +194,13 @@ public final class ReadCommand extends CallCommand {
                                 "time",
                                 Instant.ofEpochSecond(0, record.timestampNs()).toString())
                 : null;
-        print(json, payload);
+        if (!record.isDeletion()) {
+            print(json, payload);
+        } else if (json != null) {
+            print(json.put("deleted", true), payload);
+        } else {
+            terminal().say("the resource was deleted: position=" + record.position());
+        }
     }
 
     private JsonObject identity(final long token, final long sequence, final long generation, final long position) {

@@ -71,7 +71,7 @@ final class ReceiptPrinter implements Consumer<Receipt> {
 
     private static String head(final Verdict verdict, final Grant grant, final boolean isJson) {
         if (!isJson) {
-            return verdict + " resource=" + grant.resource() + " token=" + Shapes.token(grant.token());
+            return verdict + " resource=" + grant.resource() + " token=" + Shapes.token(grant);
         }
         final JsonObject fields =
                 new JsonObject().put("verdict", verdict.name()).put("resource", grant.resource());

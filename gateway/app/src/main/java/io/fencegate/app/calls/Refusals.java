@@ -18,7 +18,9 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.error.WaitTimedOutException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.error.WrongIssuerException;
 import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.fence.IssuerBinding;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Verdict;
@@ -36,6 +38,9 @@ final class Refusals {
     static CommandException of(final FencegateException failure, final Path directory) {
         if (failure instanceof StaleTokenException stale) {
             return staleToken(stale);
+        }
+        if (failure instanceof WrongIssuerException wrong) {
+            return wrongIssuer(wrong);
         }
         if (failure instanceof RefusedException refused) {
             return refused(refused);
@@ -86,13 +91,54 @@ final class Refusals {
         return new CommandException(ExitCode.NOT_REACHABLE, "no response: " + facts + advice);
     }
 
+    /** For a command whose token has no lease, term or serial. */
+    static CommandException ofExternal(final FencegateException failure, final Path directory) {
+        final CommandException usual = of(failure, directory);
+        if (failure instanceof StaleTokenException stale) {
+            return new CommandException(
+                    ExitCode.REFUSED,
+                    "STALE_TOKEN: token " + stale.ourToken() + " of resource=" + stale.resource()
+                            + (stale.fenceClientId() == 0
+                                    ? " is too low for the gateway's token floor "
+                                    : " is fenced by token ")
+                            + stale.fenceToken()
+                            + ", so the write was refused; acquire the lock again"
+                            + (stale.fenceClientId() == 0
+                                    ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/external-tokens.md"
+                                    : ""),
+                    usual.details());
+        }
+        if (failure instanceof RefusedException refused && refused.verdict() == Verdict.MALFORMED) {
+            return new CommandException(
+                    ExitCode.REFUSED,
+                    "MALFORMED: the gateway does not take token " + refused.token() + "; either it is more than "
+                            + IssuerBinding.RANGE
+                            + " above the gateway's floor, or the gateway has no external tokens.issuer",
+                    usual.details());
+        }
+        return usual;
+    }
+
+    private static CommandException wrongIssuer(final WrongIssuerException wrong) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "WRONG_ISSUER: the gateway enforces the tokens of another issuer: " + facts(wrong)
+                        + "; check its tokens.issuer and this command's --issuer, or see Change the issuer in docs/external-tokens.md",
+                Shapes.putToken(
+                                new JsonObject()
+                                        .put("verdict", wrong.verdict().name())
+                                        .put("resource", wrong.resource()),
+                                wrong.token())
+                        .putExact("tokenHighest", wrong.tokenHighest()));
+    }
+
     private static CommandException staleToken(final StaleTokenException stale) {
         return new CommandException(
                 ExitCode.REFUSED,
                 "STALE_TOKEN: token " + Shapes.token(stale.ourToken()) + " of resource=" + stale.resource()
                         + (stale.fenceClientId() == 0
                                 ? " is below the gateway's token floor " + Shapes.token(stale.fenceToken())
-                                        + ", which was set with --floor"
+                                        + ", which was set with --floor or by reclaiming idle fences"
                                 : " is fenced by token " + Shapes.token(stale.fenceToken()) + " of clientId="
                                         + Shapes.clientId(stale.fenceClientId())
                                         + ": the resource was opened with a higher token")
@@ -145,8 +191,13 @@ final class Refusals {
                         + " the ticket was altered, comes from another system or uses a retired key;"
                         + " acquire a new lease";
             case NOT_OWNER -> "another session or client owns the resource; acquire a new lease";
-            case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource";
-            case TABLE_FULL -> "the gateway's fence table is full; raise fences.capacity or fences.names.length";
+            case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource, or it was deleted";
+            case TABLE_FULL ->
+                "the gateway's fence table is full; raise fences.capacity or fences.names.length,"
+                        + " or delete resources";
+            case WRONG_PARTITION ->
+                "the resource belongs to another partition than this gateway;"
+                        + " list the gateways of all partitions in order, separated by semicolons";
             case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
             case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";

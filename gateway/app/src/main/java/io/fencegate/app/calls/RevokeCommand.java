@@ -12,6 +12,7 @@ import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.lease.Revocation;
 import io.fencegate.core.grant.Ticket;
+import io.fencegate.core.grant.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -94,7 +95,8 @@ public final class RevokeCommand extends CallCommand {
             throw new CommandException(
                     failure instanceof RefusedException ? ExitCode.REFUSED : ExitCode.NOT_REACHABLE,
                     "revoked at the sequencer, but not fenced at the gateway: resource=" + name + " reason="
-                            + failure.details() + "; the old holder can write until a newer grant is opened"
+                            + failure.details() + adviceOn(failure)
+                            + "; the old holder can write until a newer grant is opened"
                             + fenceYourself(revocation),
                     new JsonObject()
                             .put("verdict", "REVOKED")
@@ -109,5 +111,11 @@ public final class RevokeCommand extends CallCommand {
     private String fenceYourself(final Revocation revocation) {
         return "; to fence it: fencegate write " + name + " --ticket " + Ticket.format(revocation.grant())
                 + " </dev/null";
+    }
+
+    private static String adviceOn(final FencegateException failure) {
+        return failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_PARTITION
+                ? "; list the gateways of all partitions in order"
+                : "";
     }
 }

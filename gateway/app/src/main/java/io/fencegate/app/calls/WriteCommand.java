@@ -8,6 +8,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Ticket;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,14 +25,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "write",
         description = {
-            "Write records to a resource, using a ticket.",
+            "Write records to a resource, using a ticket or an external token.",
             "Writes one record per line of standard input, or one per --file, of at most 64 KiB."
                     + " Lines are pipelined and receipts are printed in order;"
                     + " writing continues if the output is closed. Another call with the same ticket continues"
                     + " after its last accepted record.",
             "",
             "If the gateway refuses the token although the ticket still holds the lease (after a gateway"
-                    + " restore or a sequencer rebuild), the lease is released and acquired again, and the new"
+                    + " restore, a sequencer rebuild or a reclaim of newer fences), the lease is released and acquired again, and the new"
                     + " ticket is printed on standard error."
         },
         footer = {
@@ -49,11 +51,8 @@ public final class WriteCommand extends CallCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the resource; must match the ticket.")
     private String name;
 
-    @Option(
-            names = "--ticket",
-            paramLabel = "TICKET",
-            description = "Ticket printed by acquire. Default: $FENCEGATE_TICKET.")
-    private String ticket;
+    @Mixin
+    private GrantOptions grantOptions;
 
     @Option(
             names = "--file",
@@ -79,12 +78,7 @@ public final class WriteCommand extends CallCommand {
     @Override
     protected void prepare() {
         requireName(name);
-        grant = ticketOrEnvironment(ticket);
-        if (!grant.resource().equals(name)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "the ticket is for another resource: ticket=" + grant.resource() + " resource=" + name);
-        }
+        grant = grantOptions.read(this, name);
         for (final Path file : files) {
             if (!Files.isReadable(file) || Files.isDirectory(file)) {
                 throw new CommandException(ExitCode.USAGE, "not a readable file: --file " + file);
@@ -98,8 +92,14 @@ public final class WriteCommand extends CallCommand {
     }
 
     @Override
+    protected boolean hasExternalToken() {
+        return Issuer.isMark(grant.seal());
+    }
+
+    @Override
     protected int ask(final FencegateClient client) {
-        try (FencedWriter writer = hasSequencer() ? client.openOrHeal(grant) : client.open(grant)) {
+        try (FencedWriter writer =
+                hasSequencer() && !hasExternalToken() ? client.openOrHeal(grant) : client.open(grant)) {
             progress().close();
             tellIfHealed(writer.grant());
             payloadLengthMax = writer.payloadLengthMax();
@@ -114,7 +114,7 @@ public final class WriteCommand extends CallCommand {
             }
             if (receipts.count() == 0) {
                 terminal()
-                        .say("opened resource=" + name + " token=" + Shapes.token(grant.token())
+                        .say("opened resource=" + name + " token=" + Shapes.token(grant)
                                 + ", and wrote nothing: the input was empty");
             }
             return ExitCode.DONE.code();
@@ -132,7 +132,7 @@ public final class WriteCommand extends CallCommand {
         final String ticket = Ticket.format(opened);
         terminal()
                 .say("the gateway no longer accepts the ticket's token, as happens after a gateway"
-                        + " restore (--floor) or a sequencer rebuild;"
+                        + " restore (--floor) or a sequencer rebuild, or when newer fences were reclaimed;"
                         + " the lease was released and acquired again; use the new ticket: " + ticket);
         print(
                 Shapes.putToken(new JsonObject().put("healed", true).put("resource", name), opened.token())
@@ -157,7 +157,7 @@ public final class WriteCommand extends CallCommand {
     private byte[] bytesOf(final Path file) throws IOException {
         // A pipe does not say how long it is.
         try (InputStream in = Files.newInputStream(file)) {
-            final byte[] bytes = in.readNBytes(payloadLengthMax + 1);
+            byte[] bytes = in.readNBytes(payloadLengthMax + 1);
             if (bytes.length > payloadLengthMax) {
                 throw tooLarge("file=" + file);
             }

@@ -2,7 +2,10 @@ package io.fencegate.app.cli;
 
 import io.fencegate.client.lease.Lease;
 import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Token;
+import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class Shapes {
     private static final int FINGERPRINT_DIGITS = 16;
+    private static final int HEX_RADIX = 16;
     private static final Pattern TERM_AND_SERIAL = Pattern.compile("(\\d{1,7})/(\\d{1,13})");
 
     private Shapes() {}
@@ -88,6 +92,37 @@ public final class Shapes {
             throw noToken(text, none);
         }
         throw noToken(text, null);
+    }
+
+    /**
+     * Reads an external token, which has no term and serial.
+     *
+     * @param option that carried it, for the error
+     * @param text in decimal, or in hexadecimal after {@code 0x} as ZooKeeper prints a zxid
+     * @return a positive number
+     */
+    public static long parseNumber(final String option, final String text) {
+        final String digits = text.strip();
+        final boolean isHex = digits.matches("0[xX]\\p{XDigit}+");
+        final BigInteger number = isHex
+                ? new BigInteger(digits.substring(2), HEX_RADIX)
+                : new BigInteger(digits.matches("[0-9]+") ? digits : "0");
+        if (number.signum() == 0 || number.bitLength() >= Long.SIZE) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "invalid token: " + option + " " + text + "; expected a whole number from 1 to " + Long.MAX_VALUE);
+        }
+        return number.longValue();
+    }
+
+    /**
+     * Formats a grant's token.
+     *
+     * @param grant of the sequencer or an external issuer
+     * @return the token, with its term and serial if it has them
+     */
+    public static String token(final Grant grant) {
+        return Issuer.isMark(grant.seal()) ? Long.toString(grant.token()) : token(grant.token());
     }
 
     private static CommandException noToken(final String text, final IllegalArgumentException cause) {

@@ -100,6 +100,19 @@ public final class Configuration {
         return List.copyOf(entries.keySet());
     }
 
+    /**
+     * Returns a copy with some settings replaced.
+     *
+     * @param values the text of each
+     * @param origin who set them
+     * @return the copy
+     */
+    public Configuration with(final Map<Setting<?>, String> values, final String origin) {
+        final Map<Setting<?>, Entry> changed = new LinkedHashMap<>(entries);
+        values.forEach((setting, text) -> changed.put(setting, Entry.of(setting, text, origin)));
+        return new Configuration(changed);
+    }
+
     private Entry entry(final Setting<?> setting) {
         final Entry entry = entries.get(setting);
         if (entry == null) {

@@ -29,6 +29,7 @@ public final class Contradictions {
         checkGatewayMembers(configuration, found);
         checkReplicated(configuration, found);
         checkNames(configuration, found);
+        checkIssuer(configuration, found);
         if (!found.isEmpty()) {
             throw new ConfigurationException(String.join("; ", found));
         }
@@ -117,6 +118,15 @@ public final class Contradictions {
                             + "; each uses " + ports + " consecutive ports");
                 }
             }
+        }
+    }
+
+    private static void checkIssuer(final Configuration configuration, final List<String> found) {
+        if (configuration.get(Settings.TOKENS_ISSUER).isExternal()
+                && configuration.get(Settings.SEAL_KEY_FILE).isPresent()) {
+            found.add(said(configuration, Settings.TOKENS_ISSUER) + " has no seals, but "
+                    + said(configuration, Settings.SEAL_KEY_FILE)
+                    + "; remove seal.key.file, and restrict writers with gateway.credentials.file");
         }
     }
 

@@ -215,11 +215,11 @@ public final class Readers {
     public static SettingReader<String> gatewayChannel() {
         return text -> {
             if (!text.isEmpty()) {
-                final ChannelUri channel = channelOf(text.split(",\\s*aeron:")[0]);
+                final ChannelUri channel = channelOf(text.split(";|,\\s*aeron:", -1)[0].strip());
                 if (!channel.isIpc() && (channel.get("endpoint") == null || channel.get("control") == null)) {
                     throw new IllegalArgumentException(CHANNEL_EXPECTED);
                 }
-                GatewayPlace.of(text);
+                GatewayPlace.partitions(text);
             }
             return text;
         };

@@ -3,6 +3,8 @@ package io.fencegate.app.config;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.NodeThread;
 import io.fencegate.sequencer.login.Admission;
@@ -22,6 +24,9 @@ import java.util.Optional;
  * <p>Constants; any thread.
  */
 public final class Settings {
+    /** The most partitions that one process runs. */
+    public static final int PARTITIONS_MAX = 16;
+
     static final String REPLICATED = "replicated";
 
     private static final long MIB = 1L << 20;
@@ -226,12 +231,36 @@ public final class Settings {
                     + " They get the write path compiled before the first request, and do not go to the"
                     + " gateway's journal.");
 
+    /** Whose tokens the gateway takes. */
+    public static final Setting<IssuerRule> TOKENS_ISSUER = new Setting<>(
+            "tokens.issuer",
+            "sequencer",
+            IssuerRule::parse,
+            "Source of the tokens that the gateway enforces: sequencer, zookeeper, etcd or counter. The journal is bound"
+                    + " to the first issuer of that kind that opens a resource; KIND:NAME allows only that one.");
+
+    /** Which names the gateway takes. */
+    public static final Setting<Partition> GATEWAY_PARTITION = new Setting<>(
+            "gateway.partition",
+            "0/1",
+            Partition::parse,
+            "This gateway's share of the resource names, as INDEX/COUNT with the index from 0. It is stored with the data"
+                    + " at the first start, and cannot change.");
+
+    /** How many partitions {@code up} runs. */
+    public static final Setting<Integer> GATEWAY_PARTITIONS = new Setting<>(
+            "gateway.partitions",
+            "1",
+            Readers.integer(1, PARTITIONS_MAX),
+            "Number of partitions that fencegate up runs, 1 to " + PARTITIONS_MAX + ". Other commands ignore it.");
+
     /** Room for fences. */
     public static final Setting<Integer> FENCES_CAPACITY = new Setting<>(
             "fences.capacity",
             "65536",
             Readers.integer(1, 1 << 26),
-            "Maximum number of resources at the gateway, 1 to 67108864." + " The memory is allocated at start-up.");
+            "Maximum number of resources at the gateway, 1 to 67108864." + " The memory is allocated at start-up."
+                    + " When it is full, the fences of idle resources without a record are reclaimed.");
 
     /** Room for names. */
     public static final Setting<Long> FENCES_NAMES_LENGTH = new Setting<>(
@@ -365,8 +394,8 @@ public final class Settings {
             Readers.gatewayChannel(),
             "Aeron channel to the gateway: aeron:ipc, or aeron:udp?endpoint=host:port|control=host:port,"
                     + " where endpoint is gateway.udp.requests and control is gateway.udp.answers."
-                    + " For a replicated gateway, the UDP channels of all members, separated by commas. Empty:"
-                    + " no gateway.");
+                    + " For a replicated gateway, the UDP channels of all members, separated by commas."
+                    + " For partitions, the gateways of all of them in order, separated by semicolons. Empty: no gateway.");
 
     /** As whom a client logs in. */
     public static final Setting<Optional<Path>> CLIENT_CREDENTIALS_FILE = new Setting<>(
@@ -479,6 +508,9 @@ public final class Settings {
                 GATEWAY_CREDENTIALS_FILE,
                 GATEWAY_SESSIONS,
                 GATEWAY_WARM_UP,
+                TOKENS_ISSUER,
+                GATEWAY_PARTITION,
+                GATEWAY_PARTITIONS,
                 FENCES_CAPACITY,
                 FENCES_NAMES_LENGTH,
                 SEAL_KEY_FILE,

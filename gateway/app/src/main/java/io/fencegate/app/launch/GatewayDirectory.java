@@ -43,6 +43,7 @@ public final class GatewayDirectory {
      * @throws CommandException USAGE if there is no such directory
      */
     public static List<Path> findJournals(final Path directory) {
+        PartitionDirectories.requireOneGateway(directory);
         final Path single = StateDirectory.findJournal(directory);
         final List<Path> members = memberJournals(directory);
         return members.isEmpty() || isLive(single) ? List.of(single) : members;

@@ -9,6 +9,7 @@ import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.Floor;
@@ -27,6 +28,7 @@ import io.fencegate.storage.WarmUp;
 import io.fencegate.storage.admission.Endpoints;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.RecoveryReport;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
 import io.fencegate.storage.session.SessionLimits;
 import java.io.UncheckedIOException;
@@ -94,7 +96,10 @@ public final class Gateways {
             return gateway;
         } catch (final FloorMissingException forgotten) {
             throw new CommandException(ExitCode.USAGE, forgotten.getMessage() + FLOOR_ADVICE);
-        } catch (final JournalInUseException | JournalForeignException | SealKeyMissingException unusable) {
+        } catch (final JournalInUseException
+                | JournalForeignException
+                | SealKeyMissingException
+                | ScopeMismatchException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage());
         } catch (final FenceLimitsException tooMany) {
             throw new CommandException(
@@ -197,7 +202,11 @@ public final class Gateways {
     }
 
     static void announceAccess(final Configuration configuration, final boolean hasKey, final Terminal terminal) {
-        if (!hasKey) {
+        if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            terminal.say(
+                    "the gateway enforces external tokens, which have no seals: any client that may open a name can fence it;"
+                            + " tokens.issuer=" + configuration.get(Settings.TOKENS_ISSUER));
+        } else if (!hasKey) {
             terminal.say("the gateway has no seal key: any client can forge a token and fence others;"
                     + " set seal.key.file");
         }
@@ -280,7 +289,9 @@ public final class Gateways {
                 SessionLimits.DEFAULT.withSessionsMax(configuration.get(Settings.GATEWAY_SESSIONS)),
                 ThreadLayout.of(configuration),
                 keys,
-                CredentialBook.NONE);
+                CredentialBook.NONE,
+                new GatewayScope(
+                        configuration.get(Settings.TOKENS_ISSUER), configuration.get(Settings.GATEWAY_PARTITION)));
     }
 
     /** Agent that talks to the driver: what Aeron throws there means that the driver is lost. */

@@ -14,13 +14,16 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.lease.Lease;
 import io.fencegate.client.lease.PendingRelease;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.core.grant.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -55,11 +58,14 @@ import picocli.CommandLine.Parameters;
             "  ACCEPTED resource=orders token=3 (0/3) sequence=1 generation=1 position=7",
             "",
             "Exit codes: CMD's own, or 128+N if signal N killed it; 126 CMD is not executable;"
-                    + " 127 CMD not found; 1 lease refused or lost; 2 invalid usage;"
+                    + " 127 CMD not found; 1 lease refused or lost, or wrong gateway; 2 invalid usage;"
                     + " 3 sequencer unreachable, or lease not confirmed."
                     + " When 1, 2 or 3 comes from lock rather than CMD, a message is printed on standard error."
         })
 public final class LockCommand extends LeasingCommand {
+    /** With these, no write of CMD could ever succeed. */
+    private static final Set<Verdict> MISCONFIGURED = Set.of(Verdict.WRONG_PARTITION, Verdict.WRONG_ISSUER);
+
     /** CMD does without a gateway that takes longer to answer: it may have nothing to write there. */
     private static final long GATEWAY_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -130,8 +136,15 @@ public final class LockCommand extends LeasingCommand {
             kept = new KeptLease(client, healed, terminal());
             unopened = healed.equals(lease) ? null : tryOpen(client, kept, signals);
         }
+        if (unopened instanceof RefusedException refused && MISCONFIGURED.contains(refused.verdict())) {
+            kept.keeper().close();
+            client.offerRelease(kept.keeper().lease().grant());
+            throw refused;
+        }
         if (unopened != null) {
-            terminal().say("could not open the resource at the gateway before starting CMD: " + unopened.getMessage());
+            terminal()
+                    .say("could not open the resource at the gateway before starting CMD: " + unopened.getMessage()
+                            + " CMD starts anyway; its first write raises the fence.");
         }
         return kept;
     }
@@ -140,17 +153,21 @@ public final class LockCommand extends LeasingCommand {
             final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
         final long askedNs = System.nanoTime();
         final long patienceNs = Math.min(timeoutNs(), GATEWAY_PATIENCE_NS);
-        try (FencedWriter writer = client.openAsync(kept.keeper().lease().grant())) {
-            while (writer.state() == WriterState.OPENING && !kept.isLost() && !signals.isAny()) {
-                if (System.nanoTime() - askedNs > patienceNs) {
-                    return new NotReachableException("unreachable=gateway resource=" + name(), null);
-                }
-                if (client.poll() == 0) {
-                    LockSupport.parkNanos(IDLE_NS);
-                }
+        final FencedWriter writer = client.openAsync(kept.keeper().lease().grant());
+        while (writer.state() == WriterState.OPENING && !kept.isLost() && !signals.isAny()) {
+            if (System.nanoTime() - askedNs > patienceNs) {
+                writer.close();
+                return new NotReachableException("unreachable=gateway resource=" + name(), null);
             }
-            return writer.stopCause();
+            if (client.poll() == 0) {
+                LockSupport.parkNanos(IDLE_NS);
+            }
         }
+        final FencegateException refusal = writer.stopCause();
+        // A closed fence without a record could be reclaimed before CMD writes.
+        // An open writer would take it back from CMD after a reconnect.
+        writer.abandon();
+        return refusal;
     }
 
     private Lease healed(final FencegateClient client, final Lease lease, final FencedException fenced) {
@@ -174,7 +191,7 @@ public final class LockCommand extends LeasingCommand {
 
     private static String refusalCause(final FencedException fenced) {
         return fenced.fenceClientId() == 0
-                ? "the lease's token is below the gateway's token floor, which was set with --floor"
+                ? "the lease's token is below the gateway's token floor, which was set with --floor, or not above its reclaimed fences"
                 : "the gateway has already seen this token or a higher one, as happens after a sequencer rebuild";
     }
 

@@ -1,6 +1,8 @@
 package io.fencegate.app.roles;
 
 import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
 import io.fencegate.journal.Floor;
 import picocli.CommandLine.Option;
 
@@ -20,10 +22,16 @@ final class FloorOption {
     private String token;
 
     /** What was told. @return {@link Floor#UNTOLD} without the option */
-    Floor floor() {
+    Floor floor(final Configuration configuration) {
         if (token == null) {
             return Floor.UNTOLD;
         }
-        return "0".equals(token) ? Floor.NONE : new Floor(Shapes.parseToken(token));
+        if ("0".equals(token)) {
+            return Floor.NONE;
+        }
+        return new Floor(
+                configuration.get(Settings.TOKENS_ISSUER).isExternal()
+                        ? Shapes.parseNumber("--floor", token)
+                        : Shapes.parseToken(token));
     }
 }

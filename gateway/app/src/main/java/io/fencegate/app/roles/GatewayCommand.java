@@ -12,6 +12,7 @@ import io.fencegate.app.launch.Endpoints;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.GatewayMembers;
 import io.fencegate.app.launch.Gateways;
+import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.SealKeyFile;
 import java.nio.file.Path;
 import java.util.Map;
@@ -66,9 +67,10 @@ public final class GatewayCommand extends RoleCommand {
 
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+        PartitionDirectories.requireOneGateway(directory);
         if (node != null) {
             final String channel = GatewayMembers.one(configuration, directory, terminal(), node)
-                    .launch(SealKeyFile.configured(configuration), floor.floor(), assembly);
+                    .launch(SealKeyFile.configured(configuration), floor.floor(configuration), assembly);
             return new Endpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
         }
         if (Settings.isReplicated(configuration)) {
@@ -83,7 +85,14 @@ public final class GatewayCommand extends RoleCommand {
                 Drivers.directory(configuration, directory).toString();
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
         Gateways.announce(
-                Gateways.launch(configuration, directory, aeronDirectory, keys, floor.floor(), terminal(), assembly),
+                Gateways.launch(
+                        configuration,
+                        directory,
+                        aeronDirectory,
+                        keys,
+                        floor.floor(configuration),
+                        terminal(),
+                        assembly),
                 configuration,
                 keys.isPresent(),
                 terminal());

@@ -8,13 +8,10 @@ import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
-import io.fencegate.app.launch.GatewayDirectory;
-import io.fencegate.app.launch.GatewayMembers;
-import io.fencegate.app.launch.Gateways;
+import io.fencegate.app.launch.LocalGateways;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.Sequencers;
 import io.fencegate.app.launch.StateDirectory;
-import io.fencegate.journal.Floor;
 import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +28,7 @@ import picocli.CommandLine.Option;
         description = {
             "Run a sequencer, media driver and gateway in one process.",
             "Runs until Ctrl-C or SIGTERM. Other commands find it through its data directory (--dir)."
+                    + " With an external tokens.issuer, it runs no sequencer."
         },
         footer = {
             "",
@@ -51,6 +49,12 @@ public final class UpCommand extends RoleCommand {
             paramLabel = "N",
             description = "Number of gateways: 1 (default), or 3 or 5 members of a replicated gateway.")
     private String gateways;
+
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "Number of partitions, 1 (default) to 16. Each has its own gateway, or --gateways members.")
+    private String partitions;
 
     @Mixin
     private FloorOption floor;
@@ -73,6 +77,9 @@ public final class UpCommand extends RoleCommand {
         if (gateways != null) {
             flags.put(Settings.GATEWAY_NODES.name(), gateways);
         }
+        if (partitions != null) {
+            flags.put(Settings.GATEWAY_PARTITIONS.name(), partitions);
+        }
         return flags;
     }
 
@@ -81,51 +88,41 @@ public final class UpCommand extends RoleCommand {
         final Optional<Pinning> pinning = Pinning.of(configuration);
         // 1. The folder is ours, and has a key.
         assembly.add(StateDirectory.claim(directory, "up"));
-        final GatewayMembers members =
-                Settings.isReplicated(configuration) ? GatewayMembers.all(configuration, directory, terminal()) : null;
-        if (members == null) {
-            GatewayDirectory.requireSingle(directory);
-        }
-        final Floor told = members == null
-                ? Gateways.floorOf(configuration, directory, floor.floor())
-                : GatewayDirectory.floorOf(directory, floor.floor());
-        final SealKeyFile keys = keys(configuration, directory);
+        final LocalGateways gateways =
+                new LocalGateways(configuration, directory, floor.floor(configuration), terminal());
+        final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
+        final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(keys(configuration, directory));
 
         // 2. What moves the messages of the gateway and its clients.
         final String aeronDirectory =
                 Drivers.launch(configuration, directory, assembly).aeronDirectoryName();
+        final Endpoints endpoints = new Endpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
 
-        // 3. What grants.
-        final Admission admission = Admissions.ofSequencer(configuration, terminal());
-        final String sequencer =
-                Sequencers.launch(configuration, StateDirectory.sequencer(directory), keys::all, admission, assembly);
-        Admissions.announce(admission, terminal());
+        // 3. What grants, unless tokens come from elsewhere.
+        if (keys.isPresent()) {
+            final Admission admission = Admissions.ofSequencer(configuration, terminal());
+            endpoints.with(
+                    Settings.CLIENT_SEQUENCER_ENDPOINTS,
+                    Sequencers.launch(
+                            configuration, StateDirectory.sequencer(directory), keys.get()::all, admission, assembly));
+            Admissions.announce(admission, terminal());
+        }
 
         // 4. What fences.
-        final String channel = members == null ? Gateways.CHANNEL : members.launch(Optional.of(keys), told, assembly);
-        if (members == null) {
-            Gateways.announce(
-                    Gateways.launch(
-                            configuration, directory, aeronDirectory, Optional.of(keys), told, terminal(), assembly),
-                    configuration,
-                    true,
-                    terminal());
-        } else {
-            GatewayDirectory.mark(directory, members.count());
-        }
-        StateDirectory.markJournal(directory);
+        endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys, assembly));
         pinning.map(Pinning::apply).ifPresent(terminal()::say);
 
         // 5. Now the others may come.
-        final Endpoints endpoints = new Endpoints()
-                .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
-                .with(Settings.CLIENT_SEQUENCER_ENDPOINTS, sequencer)
-                .with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
+        if (isExternal) {
+            endpoints.with(Settings.TOKENS_ISSUER, configuration.text(Settings.TOKENS_ISSUER));
+        }
         configuration
                 .get(Settings.MEMORY_DIRECTORY)
                 .ifPresent(memory -> endpoints.with(Settings.MEMORY_DIRECTORY, memory.toString()));
         assembly.add(endpoints.write(directory));
-        terminal().say("up: dir=" + directory + "; in another terminal try: fencegate acquire orders");
+        terminal()
+                .say("up: dir=" + directory + "; in another terminal try: "
+                        + (isExternal ? "fencegate read orders" : "fencegate acquire orders"));
         return endpoints;
     }
 

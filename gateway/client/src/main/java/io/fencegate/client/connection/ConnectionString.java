@@ -19,11 +19,12 @@ import java.util.StringJoiner;
  *
  * <pre>{@code
  * fencegate://[name:secret@]host[:port][,host[:port]...][?parameter=value&...]
+ * fencegate://[name:secret@]?gateway=host[&parameter=value&...]
  * fencegate:local[?parameter=value&...]
  * }</pre>
  *
- * <p>The hosts are the sequencer's nodes, in node order; their default port is 13110. The second form finds a
- * {@code fencegate up} on this machine. Each accessor names the parameter that it returns.
+ * <p>The hosts are the sequencer's nodes, in node order; their default port is 13110. The second form has no
+ * sequencer, for tokens from another lock service. The third finds a {@code fencegate up} on this machine. Each accessor names the parameter that it returns.
  */
 public final class ConnectionString {
     /** The environment variable that holds the default connection string. */
@@ -39,6 +40,7 @@ public final class ConnectionString {
     private static final long TIMEOUT_MIN_MS = 100;
 
     private final String redacted;
+    private final boolean isLocal;
     private final String sequencer;
     private final Login login;
     private final Optional<String> gateway;
@@ -54,12 +56,13 @@ public final class ConnectionString {
 
     private ConnectionString(final String text) {
         final String[] parts = text.split("\\?", 2);
-        final boolean isLocal = parts[0].equals(LOCAL);
+        isLocal = parts[0].equals(LOCAL);
         require(isLocal || text.startsWith(SCHEME), "it must start with " + SCHEME + " or " + LOCAL);
         final Parameters parameters = new Parameters(parts.length == 1 ? "" : parts[1]);
         final int at = parts[0].lastIndexOf('@');
         login = at < 0 ? null : parseLogin(text.substring(SCHEME.length(), at));
-        sequencer = isLocal ? null : parseNodes(parts[0].substring(Math.max(SCHEME.length(), at + 1)));
+        final String hosts = isLocal ? "" : parts[0].substring(Math.max(SCHEME.length(), at + 1));
+        sequencer = isLocal || hosts.isEmpty() && parameters.get("gateway").isPresent() ? null : parseNodes(hosts);
         redacted = at < 0 ? text : SCHEME + login.principal().name() + ":***" + text.substring(at);
 
         gateway = parameters.get("gateway").map(GatewayAddress::toChannel);
@@ -198,6 +201,11 @@ public final class ConnectionString {
     /** {@return whether {@code signature=required} rejects servers that do not sign the login} */
     public boolean isSignatureRequired() {
         return signature.equals(Optional.of("required"));
+    }
+
+    /** {@return whether this is {@value #LOCAL}, whose addresses come from a running {@code fencegate up}} */
+    public boolean isLocal() {
+        return isLocal;
     }
 
     @Override

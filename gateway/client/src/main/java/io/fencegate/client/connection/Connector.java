@@ -28,6 +28,7 @@ final class Connector implements ClientSource {
     private final long clientId = new SecureRandom().nextLong();
     private final ConnectionString url;
     private final long timeoutNs;
+    private final boolean needsSequencer;
     private final Path directory;
     private final Login login;
     private LocalEndpoints local;
@@ -35,7 +36,8 @@ final class Connector implements ClientSource {
     private long checkedNs = System.nanoTime();
     private volatile String gateway;
 
-    Connector(final ConnectionString url, final Duration timeout) {
+    Connector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
+        this.needsSequencer = needsSequencer;
         this.url = url;
         this.timeoutNs = timeout.toNanos();
         this.directory = url.directory().orElseGet(() -> LocalEndpoints.defaultDirectory(System.getenv()));
@@ -46,12 +48,15 @@ final class Connector implements ClientSource {
 
     @Override
     public FencegateClient connect() {
-        local = url.sequencerEndpoints().isEmpty() ? LocalEndpoints.read(directory) : null;
+        local = url.isLocal() ? LocalEndpoints.read(directory) : null;
         final ClientConfig config = config(Optional.ofNullable(local));
         if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
             checkHosts(gateway, null);
         }
         final FencegateClient client = FencegateClient.connect(config);
+        if (!needsSequencer) {
+            return client;
+        }
         try {
             client.describe("fencegate");
         } catch (final LeaseRefusedException ignored) {
@@ -87,7 +92,13 @@ final class Connector implements ClientSource {
 
     private ClientConfig config(final Optional<LocalEndpoints> found) {
         final String sequencer =
-                found.map(LocalEndpoints::sequencer).or(url::sequencerEndpoints).orElseThrow();
+                found.map(LocalEndpoints::sequencer).or(url::sequencerEndpoints).orElse(null);
+        if (sequencer == null && needsSequencer) {
+            throw new NotReachableException(
+                    (found.isPresent() ? LocalEndpoints.file(directory) : "The connection string")
+                            + " names no sequencer. Give its hosts in the connection string, or connect with a LockService.",
+                    null);
+        }
         final String aeronDirectory = url.aeronDirectory()
                 .map(Path::toString)
                 .or(() -> found.map(LocalEndpoints::aeronDirectory))
@@ -95,13 +106,16 @@ final class Connector implements ClientSource {
         gateway = url.gatewayChannel()
                 .or(() -> found.map(LocalEndpoints::gateway))
                 .orElse(null);
-        final ClientConfig config = ClientConfig.of(aeronDirectory)
+        ClientConfig config = ClientConfig.of(aeronDirectory)
                 .withClientId(clientId)
-                .withSequencer(sequencer, url.replyChannel().orElseGet(() -> HostLookup.replyChannel(sequencer)))
                 .withGateway(gateway)
                 .withLogin(login)
                 .withWriter(WritePipeline.WRITER)
                 .withTimeouts(timeoutNs, Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS), timeoutNs / 2);
+        if (needsSequencer) {
+            config = config.withSequencer(
+                    sequencer, url.replyChannel().orElseGet(() -> HostLookup.replyChannel(sequencer)));
+        }
         return url.label().map(config::withLabel).orElse(config);
     }
 

@@ -5,6 +5,7 @@ import io.fencegate.client.LastRecord;
 import io.fencegate.client.connection.engine.ClientLoop;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.external.LockService;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.core.grant.ResourceName;
 import java.time.Duration;
@@ -37,12 +38,14 @@ public final class FencegateConnection implements AutoCloseable {
     private final ClientLoop loop;
     private final LockTable locks;
     private final Queries queries;
+    private final boolean hasSequencer;
 
-    private FencegateConnection(final ConnectionString url) {
+    private FencegateConnection(final ConnectionString url, final LockService service) {
+        this.hasSequencer = service == null;
         final Duration timeout = url.timeout().orElse(Duration.ofNanos(ClientConfig.CALL_TIMEOUT_DEFAULT_NS));
         this.url = url;
-        this.loop = new ClientLoop(new Connector(url, timeout), timeout);
-        this.locks = new LockTable(loop);
+        this.loop = new ClientLoop(new Connector(url, timeout, hasSequencer), timeout);
+        this.locks = new LockTable(loop, service);
         this.queries = new Queries(loop);
         loop.start();
     }
@@ -79,7 +82,22 @@ public final class FencegateConnection implements AutoCloseable {
      */
     public static FencegateConnection connect(final ConnectionString url) {
         JvmFlags.check();
-        return new FencegateConnection(Objects.requireNonNull(url, "url"));
+        return new FencegateConnection(Objects.requireNonNull(url, "url"), null);
+    }
+
+    /**
+     * Connects to a gateway that enforces another lock service's tokens. Locks come from that service, and no sequencer is
+     * used. If the service fails, an acquire throws {@link io.fencegate.client.error.NotReachableException}. Elections
+     * are not available. The gateway is first contacted by an acquire or a read.
+     *
+     * @param url a connection string such as {@code fencegate://?gateway=gw}
+     * @param service the lock service; closing the connection releases its locks, but does not close it
+     * @return the connection
+     * @throws IllegalArgumentException if the connection string is invalid
+     */
+    public static FencegateConnection connect(final String url, final LockService service) {
+        JvmFlags.check();
+        return new FencegateConnection(ConnectionString.parse(url), Objects.requireNonNull(service, "service"));
     }
 
     /**
@@ -126,6 +144,9 @@ public final class FencegateConnection implements AutoCloseable {
      * @return the election
      */
     public LeaderElection election(final String name, final Duration ttl) {
+        if (!hasSequencer) {
+            throw new UnsupportedOperationException("An election needs the sequencer. With a LockService, use lock().");
+        }
         return new LeaderElection(lock(name, ttl), loop, queries, candidates);
     }
 

@@ -76,6 +76,16 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
+     * Deletes the resource, with the guarantees and exceptions of {@link #write}. Reads find nothing until the next write.
+     * After the release, the gateway may reclaim the resource's place in its table.
+     *
+     * @return the deletion's sequence and journal position
+     */
+    public Receipt delete() {
+        return tenure.writes().delete();
+    }
+
+    /**
      * Appends a record without waiting for the response. Records are appended in call order. The call blocks while 256
      * writes or 128 KiB are unacknowledged. If it throws, nothing was written.
      *

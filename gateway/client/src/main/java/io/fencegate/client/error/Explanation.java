@@ -23,8 +23,10 @@ record Explanation(String problem, String advice) {
     static Explanation ofFence(final Verdict verdict, final long fenceToken, final long fenceClientId) {
         if (verdict == Verdict.STALE_TOKEN && fenceToken != 0 && fenceClientId == 0) {
             return new Explanation(
-                    "The token is below the token floor set when the gateway was restored or replaced",
-                    "Open with openOrHeal, or run fencegate raise-floor " + fenceToken + " and acquire a new lease.");
+                    "The token is below the token floor set when the gateway was restored or replaced,"
+                            + " or not above the fences that it has reclaimed",
+                    "Open with openOrHeal, or run fencegate raise-floor " + fenceToken
+                            + " and acquire a new lease. With an external issuer, see Change the issuer in docs/external-tokens.md.");
         }
         return of(verdict);
     }
@@ -49,7 +51,18 @@ record Explanation(String problem, String advice) {
             case OVERLOADED -> new Explanation("The gateway is overloaded", "Retry later.");
             case SESSION_LIMIT ->
                 new Explanation("The gateway has reached its session or replay limit", "Retry later.");
-            case TABLE_FULL -> new Explanation("The gateway's fence table is full", "Increase its capacity.");
+            case TABLE_FULL ->
+                new Explanation(
+                        "The gateway's fence table is full",
+                        "Delete resources, close writers, or increase its capacity.");
+            case WRONG_ISSUER ->
+                new Explanation(
+                        "The gateway enforces the tokens of another issuer",
+                        "Check its tokens.issuer. After a lock service was rebuilt, see Change the issuer in docs/external-tokens.md.");
+            case WRONG_PARTITION ->
+                new Explanation(
+                        "The resource belongs to another partition than this gateway",
+                        "List the gateways of all partitions in order, separated by semicolons.");
             case STORAGE_FULL -> new Explanation("The gateway's journal is out of space", "Free disk space and retry.");
             case TOO_LARGE ->
                 new Explanation("The payload exceeds the gateway's limit", "Split it into smaller records.");

@@ -3,8 +3,11 @@ package io.fencegate.client.gateway;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.fencegate.client.login.Login;
+import io.fencegate.core.grant.Partition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Where a gateway is, and as whom a client comes to it. A session uses response channels: the client subscribes to its
@@ -91,6 +94,35 @@ public final class GatewayPlace {
             members.add(new GatewayPlace(place.channel, place.answers, login, true, List.of()));
         }
         return new GatewayPlace(members.get(0).channel, members.get(0).answers, login, false, List.copyOf(members));
+    }
+
+    /**
+     * Splits the channel of a partitioned system.
+     *
+     * @param channel the channels of all partitions in order, separated by semicolons
+     * @return one channel for each partition, which {@link #of} accepts
+     * @throws IllegalArgumentException if one is malformed or given twice, or there are too many
+     */
+    public static List<String> partitions(final String channel) {
+        final List<String> channels = List.of(channel.split("\\s*;\\s*", -1));
+        if (channels.size() > Partition.COUNT_MAX) {
+            throw new IllegalArgumentException(
+                    "too many partitions: count=" + channels.size() + " max=" + Partition.COUNT_MAX);
+        }
+        final Set<String> endpoints = new HashSet<>();
+        for (final String one : channels) {
+            if (one.isEmpty() && channels.size() > 1) {
+                throw new IllegalArgumentException("a partition has no gateway: channel=" + channel);
+            }
+            final GatewayPlace place = of(one);
+            for (final GatewayPlace gateway : place.members.isEmpty() ? List.of(place) : place.members) {
+                final String endpoint = gateway.isIpc ? CommonContext.IPC_CHANNEL : gateway.endpoint();
+                if (!endpoints.add(endpoint)) {
+                    throw new IllegalArgumentException("gateway " + endpoint + " is given for two partitions");
+                }
+            }
+        }
+        return channels;
     }
 
     private static GatewayPlace ofOne(final String channel, final Login login) {

@@ -4,9 +4,12 @@ import io.aeron.Aeron;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.core.grant.Verdict;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -28,6 +31,7 @@ public final class GatewaySession implements AutoCloseable {
 
     private final Long2ObjectHashMap<WriterSession> writerByOpen = new Long2ObjectHashMap<>();
     private final WriterRoutes routes = new WriterRoutes();
+    private final Deque<Close> closes = new ArrayDeque<>();
     private final long number;
     private final long clientId;
     private final String label;
@@ -48,6 +52,9 @@ public final class GatewaySession implements AutoCloseable {
     private GatewayReply reply;
     private Verdict refusal;
     private String lossReason = "";
+    private boolean isCloseKnown = true;
+
+    private record Close(int handle, long token) {}
 
     /**
      * Begins a session: asks for its two streams, and waits for nobody.
@@ -111,6 +118,8 @@ public final class GatewaySession implements AutoCloseable {
         } else if (state == GatewaySessionState.ACTIVE && isIdentifyDue) {
             isIdentifyDue = !onOffered(publisher.identify(clientId, label));
             return workCount + (isIdentifyDue ? 0 : 1);
+        } else if (state == GatewaySessionState.ACTIVE && !closes.isEmpty()) {
+            flushCloses();
         } else if (state == GatewaySessionState.ACTIVE && realNs - sentNs > KEEP_ALIVE_INTERVAL_NS) {
             return workCount + (onOffered(publisher.keepAlive(clientId)) ? 1 : 0);
         }
@@ -166,7 +175,7 @@ public final class GatewaySession implements AutoCloseable {
      * @return the correlationId of its answer, or 0 if nothing was sent
      */
     public long offerOpen(final WriterSession writer) {
-        if (!hasRoom() || !onOffered(publisher.open(correlationId + 1, writer.grant()))) {
+        if (!hasRoom() || !flushCloses() || !onOffered(publisher.open(correlationId + 1, writer.grant()))) {
             return 0;
         }
         pending++;
@@ -182,11 +191,37 @@ public final class GatewaySession implements AutoCloseable {
 
     /** Sends a read by handle if this session has one. @param writer of the resource to read @return false if nothing was sent */
     public boolean offerRead(final WriterSession writer) {
+        // By name, because the handle of a fenced writer may have been given to another resource.
+        return offerRead(writer.grant().resource());
+    }
+
+    /**
+     * Tells the gateway that a closed writer's fence is no longer in use. It is sent when there is room.
+     *
+     * @param writer which may have been opened in this session
+     */
+    public void onClosed(final WriterSession writer) {
         final int handle = routes.handleOf(writer);
-        if (handle == WriterRoutes.NO_HANDLE) {
-            return offerRead(writer.grant().resource());
+        if (handle != WriterRoutes.NO_HANDLE) {
+            close(handle, writer.grant().token());
         }
-        return hasRoom() && onReadOffered(publisher.readByHandle(correlationId + 1, handle));
+    }
+
+    private void close(final int handle, final long token) {
+        if (isCloseKnown && isActive()) {
+            closes.add(new Close(handle, token));
+            flushCloses();
+        }
+    }
+
+    /** Returns whether none is left. An open must not overtake a close of the same fence. */
+    private boolean flushCloses() {
+        while (!closes.isEmpty()
+                && onOffered(
+                        publisher.close(closes.peek().handle(), closes.peek().token()))) {
+            closes.remove();
+        }
+        return closes.isEmpty();
     }
 
     private boolean onReadOffered(final long position) {
@@ -335,6 +370,9 @@ public final class GatewaySession implements AutoCloseable {
                 return;
             }
             routes.add(handle, writer);
+            if (writer.life().state() == WriterState.CLOSED && !isOpening(token)) {
+                close(handle, token);
+            }
             writer.onOpened(
                     id,
                     new Opened(
@@ -417,6 +455,11 @@ public final class GatewaySession implements AutoCloseable {
 
         @Override
         public void onRequestRefused(final long id, final int templateId, final Verdict verdict) {
+            if (templateId == WireTemplates.CLOSE) {
+                // The first release does not know Close, and reclaims nothing.
+                isCloseKnown = false;
+                return;
+            }
             if (templateId == IdentifyEncoder.TEMPLATE_ID) {
                 // The first release does not know Identify, which is not counted as pending.
                 return;
@@ -441,6 +484,11 @@ public final class GatewaySession implements AutoCloseable {
         @Override
         public void onUnreadable(final String facts) {
             lose("unreadable=answer " + facts);
+        }
+
+        private boolean isOpening(final long token) {
+            return writerByOpen.values().stream()
+                    .anyMatch(other -> other.grant().token() == token);
         }
 
         private void onAnswer() {

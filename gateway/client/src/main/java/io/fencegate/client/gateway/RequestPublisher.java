@@ -3,6 +3,7 @@ package io.fencegate.client.gateway;
 import io.aeron.ExclusivePublication;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wire.CloseEncoder;
 import io.fencegate.codecs.wire.GoodbyeEncoder;
 import io.fencegate.codecs.wire.HelloEncoder;
 import io.fencegate.codecs.wire.IdentifyEncoder;
@@ -10,7 +11,6 @@ import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.PayloadEncodingEncoder;
-import io.fencegate.codecs.wire.ReadByHandleEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.Grant;
@@ -38,7 +38,7 @@ final class RequestPublisher {
     private final OpenEncoder open = new OpenEncoder();
     private final WriteEncoder write = new WriteEncoder();
     private final ReadEncoder read = new ReadEncoder();
-    private final ReadByHandleEncoder readByHandle = new ReadByHandleEncoder();
+    private final CloseEncoder close = new CloseEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
     private final GoodbyeEncoder goodbye = new GoodbyeEncoder();
     private final ExclusivePublication publication;
@@ -76,12 +76,9 @@ final class RequestPublisher {
         return offer(open.encodedLength());
     }
 
-    long readByHandle(final long correlationId, final int handle) {
-        readByHandle
-                .wrapAndApplyHeader(buffer, 0, header)
-                .correlationId(correlationId)
-                .handle(handle);
-        return offer(readByHandle.encodedLength());
+    long close(final int handle, final long token) {
+        close.wrapAndApplyHeader(buffer, 0, header).token(token).handle(handle);
+        return offer(close.encodedLength());
     }
 
     long read(final long correlationId, final String resource) {

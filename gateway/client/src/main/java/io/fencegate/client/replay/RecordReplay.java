@@ -361,7 +361,9 @@ public final class RecordReplay implements AutoCloseable {
                 }
                 return;
             }
-            if (payloadCrc.compute(record.payload(), 0, record.payload().capacity()) != crc) {
+            record.isDeletion(PayloadCrc.isDeletion(crc, record.payload().capacity()));
+            if (!record.isDeletion()
+                    && payloadCrc.compute(record.payload(), 0, record.payload().capacity()) != crc) {
                 end = new RefusedException(
                         Verdict.CORRUPT_PAYLOAD, range.resource(), 0, "detectedBy=client during=replay");
                 return;

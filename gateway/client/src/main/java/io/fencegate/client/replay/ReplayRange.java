@@ -1,7 +1,6 @@
 package io.fencegate.client.replay;
 
 import io.fencegate.core.grant.ResourceName;
-import io.fencegate.core.grant.Token;
 
 /**
  * Selects the records of a resource to replay.
@@ -29,7 +28,7 @@ public record ReplayRange(String resource, long position, long token, long seque
         if (!ResourceName.isValid(resource)) {
             throw new IllegalArgumentException(ResourceName.RULE + ": resource=" + resource);
         }
-        final boolean isWrite = token == 0 && sequence == 0 || Token.isValid(token) && sequence > 0;
+        final boolean isWrite = token == 0 && sequence == 0 || token > 0 && sequence > 0;
         if (position < 0 || !isWrite) {
             throw new IllegalArgumentException(
                     "invalid replay start: position=" + position + " token=" + token + " sequence=" + sequence

@@ -16,6 +16,7 @@ public final class ReplayedRecord {
     private long generation;
     private long position;
     private long timestampNs;
+    private boolean isDeletion;
 
     ReplayedRecord() {}
 
@@ -69,5 +70,14 @@ public final class ReplayedRecord {
     /** {@return a view of exactly the payload bytes, verified against their CRC} */
     public DirectBuffer payload() {
         return payload;
+    }
+
+    /** {@return whether this record deleted the resource; its payload is empty} */
+    public boolean isDeletion() {
+        return isDeletion;
+    }
+
+    void isDeletion(final boolean deletes) {
+        isDeletion = deletes;
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.core.fence;
 
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
@@ -9,14 +10,14 @@ import org.agrona.UnsafeApi;
  * the order of the handles, and the names one after the other.
  *
  * <pre>
- *    0               8               16                    23  24              32
- *   +---------------+---------------+---------------------+---+---------------+
- *   |   clientId    |     seal      | offset of the name  |len|   refusals    |   one slot per handle
- *   +---------------+---------------+---------------------+---+---------------+
- *
- *   +----------------+---------+------------------------------+
- *   | name of 0      | of 1    | of 2 ...                     |   names, without gaps
- *   +----------------+---------+------------------------------+
+ *    0               8               16                                24              32
+ *   +---------------+---------------+-------------+-------------+-----+---------------+
+ *   |   clientId    |     seal      | incarnation | name offset | len |   refusals    |   one slot per handle
+ *   +---------------+---------------+-------------+-------------+-----+---------------+
+ *                                      16 bits       40 bits     8 bits
+ *   +----------------+---------+-------+----------------------+
+ *   | name of 0      | of 1    | (gap) | of 3 ...             |   names; a removed one leaves a gap until compaction
+ *   +----------------+---------+-------+----------------------+
  * </pre>
  *
  * <p>Lives in memory that its owner gives it. Handles are not checked here. One thread.
@@ -29,11 +30,23 @@ final class FenceArena {
     private static final int SLOT_LENGTH = REFUSALS_OFFSET + Long.BYTES;
     private static final int NAME_LENGTH_BITS = 8;
     private static final int NAME_LENGTH_MASK = (1 << NAME_LENGTH_BITS) - 1;
+    private static final int INCARNATION_SHIFT = 48;
+    private static final int INCARNATION_MAX = (1 << Long.SIZE - INCARNATION_SHIFT) - 1;
+    private static final long NAME_MASK = (1L << INCARNATION_SHIFT) - 1;
+
+    /** Compaction sorts handles by offset, with both packed into one long. */
+    private static final int HANDLE_BITS = 30;
+
+    private static final long COMPACTABLE_LENGTH_MAX = 1L << Long.SIZE - 1 - HANDLE_BITS;
+
+    /** With this fraction free, compaction moves at most as many bytes for each new one. */
+    private static final int SLACK_DIVISOR = 16;
 
     private final long slotsAddress;
     private final long namesAddress;
     private final long nameBytesMax;
     private long nameBytes;
+    private long namesEnd;
 
     FenceArena(final long address, final int capacity, final long nameBytesMax) {
         slotsAddress = address;
@@ -57,16 +70,66 @@ final class FenceArena {
     }
 
     boolean hasRoom(final int nameLength) {
-        return nameBytes + nameLength <= nameBytesMax;
+        return (nameBytesMax <= COMPACTABLE_LENGTH_MAX ? nameBytes : namesEnd) + nameLength <= nameBytesMax;
     }
 
-    void addName(final int handle, final DirectBuffer buffer, final int offset, final int length) {
-        final long address = namesAddress + nameBytes;
+    boolean isShortOfSpace() {
+        return nameBytesMax - nameBytes < nameBytesMax / SLACK_DIVISOR;
+    }
+
+    /** Names a handle that has no name. {@code handles} is the number of handles in use. */
+    void addName(final int handle, final int handles, final DirectBuffer buffer, final int offset, final int length) {
+        if (namesEnd + length > nameBytesMax) {
+            compact(handles);
+        }
+        final long address = namesAddress + namesEnd;
         for (int i = 0; i < length; i++) {
             UnsafeApi.putByte(address + i, buffer.getByte(offset + i));
         }
-        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, nameBytes << NAME_LENGTH_BITS | length);
+        putName(handle, incarnation(handle), namesEnd, length);
+        namesEnd += length;
         nameBytes += length;
+    }
+
+    /** Removes the handle's name, if it has one, and begins its next incarnation. */
+    void vacate(final int handle) {
+        nameBytes -= nameLength(nameReference(handle));
+        putName(handle, incarnation(handle) % INCARNATION_MAX + 1, 0, 0);
+        refusals(handle, 0);
+    }
+
+    void markReused(final int handle) {
+        UnsafeApi.putLong(slot(handle) + NAME_OFFSET, nameReference(handle) | 1L << INCARNATION_SHIFT);
+    }
+
+    boolean isNamed(final int handle) {
+        return nameLength(nameReference(handle)) > 0;
+    }
+
+    int incarnation(final int handle) {
+        return (int) (nameReference(handle) >>> INCARNATION_SHIFT);
+    }
+
+    private void compact(final int handles) {
+        final long[] byOffset = new long[handles];
+        for (int handle = 0; handle < handles; handle++) {
+            byOffset[handle] = nameAddress(nameReference(handle)) - namesAddress << HANDLE_BITS | handle;
+        }
+        Arrays.sort(byOffset);
+        namesEnd = 0;
+        for (final long key : byOffset) {
+            final int handle = (int) key & (1 << HANDLE_BITS) - 1;
+            final long reference = nameReference(handle);
+            final int length = nameLength(reference);
+            UnsafeApi.copyMemory(nameAddress(reference), namesAddress + namesEnd, length);
+            putName(handle, incarnation(handle), namesEnd, length);
+            namesEnd += length;
+        }
+    }
+
+    private void putName(final int handle, final long incarnation, final long offset, final int length) {
+        UnsafeApi.putLong(
+                slot(handle) + NAME_OFFSET, incarnation << INCARNATION_SHIFT | offset << NAME_LENGTH_BITS | length);
     }
 
     boolean nameEquals(final int handle, final DirectBuffer buffer, final int offset, final int length) {
@@ -128,7 +191,7 @@ final class FenceArena {
     }
 
     private long nameAddress(final long reference) {
-        return namesAddress + (reference >>> NAME_LENGTH_BITS);
+        return namesAddress + ((reference & NAME_MASK) >>> NAME_LENGTH_BITS);
     }
 
     private static int nameLength(final long reference) {
@@ -138,5 +201,6 @@ final class FenceArena {
     /** The memory now holds a copy of another arena's. */
     void onCopied(final FenceArena original) {
         nameBytes = original.nameBytes;
+        namesEnd = original.namesEnd;
     }
 }

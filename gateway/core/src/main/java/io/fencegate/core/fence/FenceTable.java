@@ -11,8 +11,11 @@ import org.agrona.MutableDirectBuffer;
  * log) or {@link #suspend} (the same token again), and only when the fence is on disk {@link #opened}, whose verdict is
  * the answer. The order of one write is {@link #checkWrite}; if ACCEPTED: append, then {@link #accepted}.
  *
- * <p>A fence only rises, and is never evicted. Below all of them may be a floor, which an operator tells where fences were
- * forgotten. No method allocates. One thread.
+ * <p>A fence only rises. One without a record can be {@linkplain #reclaim reclaimed}: its handle becomes vacant, and from
+ * then on names that are not in the table need a higher token than it had. So the tokens of a handle rise across names too.
+ * Below all fences may be a floor, which an operator sets where fences were lost.
+ *
+ * <p>Only {@link #raise} may allocate, when it compacts the names. One thread.
  */
 public interface FenceTable extends AutoCloseable {
     /** Stands for no handle. */
@@ -37,7 +40,7 @@ public interface FenceTable extends AutoCloseable {
      * owns the resource until {@link #opened}.
      *
      * @param request that was decided OPENED, or a fence read back from fence log or journal
-     * @return the handle: the next in order for a new resource
+     * @return the handle: a vacant one or the next in order, for a new resource
      * @throws IllegalStateException if the token does not exceed the fence, or the table is full
      */
     int raise(OpenRequest request);
@@ -61,8 +64,46 @@ public interface FenceTable extends AutoCloseable {
      * @return that of the fence or of the floor, whichever is higher
      */
     default long tokenLeast(final int handle) {
-        return handle == NO_HANDLE ? floor() : Math.max(token(handle), floor());
+        return Math.max(handle == NO_HANDLE ? reclaimedToken() : token(handle), floor());
     }
+
+    /**
+     * Forgets a fence, and makes its handle vacant.
+     *
+     * @param handle of a resource that {@linkplain #hasRecord has no record}
+     * @throws IllegalStateException if it has one, or is vacant
+     */
+    void reclaim(int handle);
+
+    /** {@return the highest token of a reclaimed fence, or 0; a name that is not in the table needs a higher one} */
+    long reclaimedToken();
+
+    /**
+     * Checks whether a handle has been reclaimed and not yet assigned again.
+     *
+     * @param handle below {@link #size()}
+     * @return true if it names no resource
+     */
+    boolean isVacant(int handle);
+
+    /**
+     * Tells apart the resources that have had one handle.
+     *
+     * @param handle below {@link #size()}
+     * @return 0 if the handle was never reclaimed; otherwise a number that changes with each reclaim
+     */
+    int incarnation(int handle);
+
+    /**
+     * Checks whether a read would find something.
+     *
+     * @param handle below {@link #size()}
+     * @return false if nothing was written, or the last write was a deletion
+     */
+    boolean hasRecord(int handle);
+
+    /** {@return whether names fill so much of their space that new ones would often have to compact it} */
+    boolean isShortOfNameSpace();
 
     /**
      * The holder opens again with the same token: its older session loses the resource at once, and an open of that one
@@ -124,7 +165,7 @@ public interface FenceTable extends AutoCloseable {
      */
     int find(OpenRequest request);
 
-    /** Resources in the table. @return count; handles are 0 to size - 1 */
+    /** {@return the number of handles, including vacant ones; they are 0 to size - 1} */
     int size();
 
     /** The fence. @param handle of the resource @return its token */
@@ -138,6 +179,14 @@ public interface FenceTable extends AutoCloseable {
 
     /** Session that owns the resource. @param handle of the resource @return or {@link #NO_SESSION} */
     long owner(int handle);
+
+    /**
+     * Returns the session that owns a resource, or whose open of it is pending.
+     *
+     * @param handle of the resource
+     * @return the session, or {@link #NO_SESSION}
+     */
+    long user(int handle);
 
     /** Last accepted sequence under the fence's token. @param handle of the resource @return 0 if none */
     long sequenceLast(int handle);

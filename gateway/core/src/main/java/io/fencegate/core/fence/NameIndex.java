@@ -2,12 +2,14 @@ package io.fencegate.core.fence;
 
 import static io.fencegate.core.fence.FenceTable.NO_HANDLE;
 
+import io.fencegate.core.grant.ResourceName;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the handle of a name: open addressing with linear probing, one int per place, at most two of three places taken,
- * nothing ever removed. Places are spread by a seeded hash, so a search looks at two places on average, whatever names
+ * Finds the handle of a name: open addressing with linear probing, one int per place, at most two of three places taken.
+ * Places are spread by a seeded hash, so a search looks at two places on average, whatever names
  * the clients choose.
  *
  * <p>Lives in memory that its owner gives it. One thread.
@@ -17,6 +19,7 @@ final class NameIndex {
     private final long places;
     private final NameHash nameHash;
     private final FenceArena arena;
+    private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
 
     NameIndex(final long address, final int capacity, final NameHash nameHash, final FenceArena arena) {
         this.address = address;
@@ -56,6 +59,30 @@ final class NameIndex {
             place = next(place);
         }
         UnsafeApi.putInt(address + place * Integer.BYTES, handle);
+    }
+
+    /** Removes a handle that still has its name, and closes the gap so that no search ends early. */
+    void remove(final int handle) {
+        long gap = firstPlace(handle);
+        while (handleAt(gap) != handle) {
+            gap = next(gap);
+        }
+        UnsafeApi.putInt(address + gap * Integer.BYTES, NO_HANDLE);
+        for (long place = next(gap); handleAt(place) != NO_HANDLE; place = next(place)) {
+            if (distance(firstPlace(handleAt(place)), place) >= distance(gap, place)) {
+                UnsafeApi.putInt(address + gap * Integer.BYTES, handleAt(place));
+                UnsafeApi.putInt(address + place * Integer.BYTES, NO_HANDLE);
+                gap = place;
+            }
+        }
+    }
+
+    private long distance(final long from, final long to) {
+        return to >= from ? to - from : to - from + places;
+    }
+
+    private long firstPlace(final int handle) {
+        return firstPlace(name, 0, arena.copyName(handle, name, 0));
     }
 
     private long firstPlace(final DirectBuffer buffer, final int offset, final int length) {

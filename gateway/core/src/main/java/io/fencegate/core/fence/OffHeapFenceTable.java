@@ -22,7 +22,7 @@ import org.agrona.UnsafeApi;
  * ({@link FenceSlotDescriptor}), what opens need beside it ({@link FenceArena}), and the index of the names
  * ({@link NameIndex}): 102 bytes per resource and its name.
  *
- * <p>No method allocates. One thread.
+ * <p>One thread.
  */
 public final class OffHeapFenceTable implements FenceTable {
     /** Most resources that a table can have room for. */
@@ -40,6 +40,10 @@ public final class OffHeapFenceTable implements FenceTable {
     private boolean isOpened;
     private int size;
     private long floor;
+    private long reclaimedToken;
+
+    /** Vacant handles form a list, linked through the field that otherwise holds the clientId. */
+    private int vacantFirst = NO_HANDLE;
 
     /**
      * Takes the memory.
@@ -85,6 +89,8 @@ public final class OffHeapFenceTable implements FenceTable {
             if (request.token() == fence) {
                 return request.clientId() == arena.clientId(handle) ? Verdict.OPENED : Verdict.NOT_OWNER;
             }
+        } else if (request.token() <= reclaimedToken) {
+            return Verdict.STALE_TOKEN;
         } else if (isFullFor(request)) {
             return Verdict.TABLE_FULL;
         }
@@ -93,15 +99,28 @@ public final class OffHeapFenceTable implements FenceTable {
 
     @Override
     public int raise(final OpenRequest request) {
-        int handle = find(request);
-        final long fence = handle == NO_HANDLE ? 0 : token(handle);
+        return raise(request, vacantFirst == NO_HANDLE ? size : vacantFirst);
+    }
+
+    /**
+     * Raises a fence that another table has decided, which may have had its vacant handles in another order.
+     *
+     * @param request the name and the grant
+     * @param newHandle for a new resource: a vacant handle, or {@link #size()}
+     * @return the resource's handle
+     * @throws IllegalStateException if the token does not exceed the fence, or that handle is not available
+     */
+    public int raise(final OpenRequest request, final int newHandle) {
+        final int handle = find(request);
+        final long fence = handle == NO_HANDLE ? reclaimedToken : token(handle);
         if (request.token() <= fence) {
             throw new IllegalStateException(
                     "a new fence must be higher than the current one: token=" + request.token() + " fence=" + fence);
         }
-        if (handle == NO_HANDLE) {
-            handle = add(request);
-        }
+        return grant(handle == NO_HANDLE ? add(request, newHandle) : handle, request);
+    }
+
+    private int grant(final int handle, final OpenRequest request) {
         final long slot = slot(handle);
         UnsafeApi.putLong(slot + TOKEN_OFFSET, request.token());
         UnsafeApi.putLong(slot + OWNER_OFFSET, NO_SESSION);
@@ -133,10 +152,86 @@ public final class OffHeapFenceTable implements FenceTable {
             throw new IllegalStateException(
                     "cannot restore a resource that is already in the fence table: token=" + fence.token());
         }
-        final int handle = raise(fence);
+        final int handle = grant(add(fence, size), fence);
         rememberLast(slot(handle), lastToken, lastSequence, lastPayloadCrc, lastRecord);
         UnsafeApi.putInt(slot(handle) + RUNNING_CRC_OFFSET, runningCrc);
         return handle;
+    }
+
+    /**
+     * Takes the next handle as vacant, in the order of {@link #restore}.
+     *
+     * @return the handle
+     * @throws IllegalStateException if the table is full
+     */
+    public int restoreVacant() {
+        if (isClosed || size == capacity) {
+            throw new IllegalStateException("the fence table is full or closed: size=" + size);
+        }
+        vacate(size++);
+        return size - 1;
+    }
+
+    /**
+     * Notes that a restored handle has had another name before.
+     *
+     * @param handle that was just restored
+     * @param token of the last fence that was reclaimed from it
+     */
+    public void restoreReclaimed(final int handle, final long token) {
+        reclaimedToken = Math.max(reclaimedToken, token);
+        if (isVacant(handle)) {
+            UnsafeApi.putLong(slot(handle) + TOKEN_OFFSET, token);
+        }
+        arena.markReused(handle);
+    }
+
+    @Override
+    public void reclaim(final int handle) {
+        if (isVacant(handle) || hasRecord(handle)) {
+            throw new IllegalStateException("only a fence without a record can be reclaimed: handle=" + handle);
+        }
+        reclaimedToken = Math.max(reclaimedToken, token(handle));
+        index.remove(handle);
+        vacate(handle);
+    }
+
+    /** The token stays, so that writes with it and older ones are still refused. */
+    private void vacate(final int handle) {
+        final long token = token(handle);
+        UnsafeApi.setMemory(slot(handle), SLOT_LENGTH, (byte) 0);
+        UnsafeApi.putLong(slot(handle) + TOKEN_OFFSET, token);
+        arena.vacate(handle);
+        arena.grant(handle, vacantFirst, 0);
+        vacantFirst = handle;
+    }
+
+    @Override
+    public long reclaimedToken() {
+        return reclaimedToken;
+    }
+
+    @Override
+    public boolean isVacant(final int handle) {
+        checkHandle(handle);
+        return !arena.isNamed(handle);
+    }
+
+    @Override
+    public int incarnation(final int handle) {
+        checkHandle(handle);
+        return arena.incarnation(handle);
+    }
+
+    @Override
+    public boolean hasRecord(final int handle) {
+        return lastToken(handle) != 0
+                && UnsafeApi.getLong(slot(handle) + LAST_LOCATOR_OFFSET) != RecordRef.DELETION_LOCATOR;
+    }
+
+    @Override
+    public boolean isShortOfNameSpace() {
+        return arena.isShortOfSpace();
     }
 
     /** {@return an empty table with the same sizes and name seed, which {@link #copyFrom} accepts} */
@@ -160,6 +255,8 @@ public final class OffHeapFenceTable implements FenceTable {
         isOpened = twin.isOpened;
         size = twin.size;
         floor = twin.floor;
+        reclaimedToken = twin.reclaimedToken;
+        vacantFirst = twin.vacantFirst;
     }
 
     private static void rememberLast(
@@ -199,7 +296,7 @@ public final class OffHeapFenceTable implements FenceTable {
             throw new IllegalStateException("cannot complete an open without a session or above the fence: handle="
                     + handle + " token=" + token + " fence=" + fence + " session=" + session);
         }
-        if (token < fence || token < floor) {
+        if (token < fence || token < floor || !arena.isNamed(handle)) {
             return Verdict.STALE_TOKEN;
         }
         final long opener = Math.abs(UnsafeApi.getLong(slot + OWNER_OFFSET));
@@ -299,8 +396,7 @@ public final class OffHeapFenceTable implements FenceTable {
 
     @Override
     public long clientId(final int handle) {
-        checkHandle(handle);
-        return arena.clientId(handle);
+        return isVacant(handle) ? 0 : arena.clientId(handle);
     }
 
     @Override
@@ -312,6 +408,11 @@ public final class OffHeapFenceTable implements FenceTable {
     @Override
     public long owner(final int handle) {
         return Math.max(NO_SESSION, UnsafeApi.getLong(slot(handle) + OWNER_OFFSET));
+    }
+
+    @Override
+    public long user(final int handle) {
+        return Math.abs(UnsafeApi.getLong(slot(handle) + OWNER_OFFSET));
     }
 
     @Override
@@ -373,20 +474,40 @@ public final class OffHeapFenceTable implements FenceTable {
         region.close();
     }
 
-    private int add(final OpenRequest request) {
+    private int add(final OpenRequest request, final int handle) {
         if (isClosed || isFullFor(request)) {
             throw new IllegalStateException("the fence table is full or closed: size=" + size + " capacity=" + capacity
                     + " nameLength=" + request.nameLength() + " isClosed=" + isClosed);
         }
-        final int handle = size;
+        final boolean isNext = handle == size && size < capacity;
+        if (!isNext && !isVacant(handle)) {
+            throw new IllegalStateException("the handle has another name: handle=" + handle);
+        }
         index.add(handle, request.nameBuffer(), request.nameOffset(), request.nameLength());
-        arena.addName(handle, request.nameBuffer(), request.nameOffset(), request.nameLength());
-        size = handle + 1;
+        if (isNext) {
+            size++;
+        } else {
+            takeVacant(handle);
+        }
+        arena.addName(handle, size, request.nameBuffer(), request.nameOffset(), request.nameLength());
         return handle;
     }
 
+    private void takeVacant(final int handle) {
+        final int next = (int) arena.clientId(handle);
+        if (vacantFirst == handle) {
+            vacantFirst = next;
+            return;
+        }
+        int previous = vacantFirst;
+        while (arena.clientId(previous) != handle) {
+            previous = (int) arena.clientId(previous);
+        }
+        arena.grant(previous, next, 0);
+    }
+
     private boolean isFullFor(final OpenRequest request) {
-        return size == capacity || !arena.hasRoom(request.nameLength());
+        return size == capacity && vacantFirst == NO_HANDLE || !arena.hasRoom(request.nameLength());
     }
 
     private Verdict checkPayload(final WriteRequest request, final boolean room) {
@@ -394,7 +515,8 @@ public final class OffHeapFenceTable implements FenceTable {
         if (length > payloadLengthMax) {
             return Verdict.TOO_LARGE;
         }
-        if (request.payloadCrc() != payloadCrc.compute(request.payloadBuffer(), request.payloadOffset(), length)) {
+        if (request.payloadCrc() != payloadCrc.compute(request.payloadBuffer(), request.payloadOffset(), length)
+                && !request.isDeletion()) {
             return Verdict.CORRUPT_PAYLOAD;
         }
         return room ? Verdict.ACCEPTED : Verdict.STORAGE_FULL;

@@ -6,6 +6,9 @@ package io.fencegate.core.fence;
  * <p>Mutable and reused; one thread.
  */
 public final class RecordRef {
+    /** The locator of a deletion, which is never read back. */
+    public static final long DELETION_LOCATOR = -1;
+
     private long generation;
     private long position;
     private long locator;
@@ -38,5 +41,10 @@ public final class RecordRef {
     /** Locator of the record. @return as the journal gave it */
     public long locator() {
         return locator;
+    }
+
+    /** {@return whether the record is a deletion} */
+    public boolean isDeletion() {
+        return locator == DELETION_LOCATOR;
     }
 }

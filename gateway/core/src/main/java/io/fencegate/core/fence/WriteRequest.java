@@ -1,5 +1,6 @@
 package io.fencegate.core.fence;
 
+import io.fencegate.core.grant.PayloadCrc;
 import org.agrona.DirectBuffer;
 
 /**
@@ -82,5 +83,10 @@ public final class WriteRequest {
     /** Length of the payload. @return in bytes */
     public int payloadLength() {
         return payloadLength;
+    }
+
+    /** {@return whether this write deletes the resource} */
+    public boolean isDeletion() {
+        return PayloadCrc.isDeletion(payloadCrc(), payloadLength());
     }
 }

@@ -29,9 +29,9 @@ public record Grant(String resource, long token, long clientId, long ttlMs, long
         if (!ResourceName.isValid(resource)) {
             throw new IllegalArgumentException("invalid resource name: " + ResourceName.RULE);
         }
-        if (!Token.isValid(token)) {
-            throw new IllegalArgumentException(
-                    "invalid token: token=" + token + "; a token is positive and has a serial of at least 1");
+        if (Issuer.isMark(seal) ? token <= 0 : !Token.isValid(token)) {
+            throw new IllegalArgumentException("invalid token: token=" + token + "; a token is positive"
+                    + (Issuer.isMark(seal) ? "" : " and has a serial of at least 1"));
         }
         if (ttlMs <= 0) {
             throw new IllegalArgumentException("the TTL must be positive: ttlMs=" + ttlMs);
@@ -51,7 +51,8 @@ public record Grant(String resource, long token, long clientId, long ttlMs, long
     /** {@return a description that omits the seal and is safe to log} */
     @Override
     public String toString() {
-        return "Grant[resource=" + resource + ", token=" + Token.describe(token) + ", clientId="
+        return "Grant[resource=" + resource + ", token="
+                + (Issuer.isMark(seal) ? Long.toString(token) : Token.describe(token)) + ", clientId="
                 + HexFormat.of().toHexDigits(clientId) + ", ttlMs=" + ttlMs + "]";
     }
 }

@@ -10,6 +10,9 @@ import org.agrona.checksum.Crc32c;
  * <p>Not thread-safe. Does not allocate after construction.
  */
 public final class PayloadCrc {
+    /** The checksum field of a deletion. A deletion has no payload, and the checksum of an empty payload is 0. */
+    public static final int DELETION = -1;
+
     private static final int POLYNOMIAL_REVERSED = 0x82F63B78;
     private static final int[] TABLE = new int[256];
 
@@ -65,5 +68,16 @@ public final class PayloadCrc {
             crc = TABLE[crc & 0xFF] ^ (crc >>> Byte.SIZE);
         }
         return ~crc;
+    }
+
+    /**
+     * Checks whether a write deletes its resource.
+     *
+     * @param payloadCrc the write's checksum field
+     * @param payloadLength in bytes
+     * @return true if it is empty and carries {@link #DELETION}
+     */
+    public static boolean isDeletion(final int payloadCrc, final int payloadLength) {
+        return payloadLength == 0 && payloadCrc == DELETION;
     }
 }

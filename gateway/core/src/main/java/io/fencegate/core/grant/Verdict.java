@@ -49,7 +49,11 @@ public enum Verdict {
     /** Authentication failed: the name, secret or login message is wrong. */
     WRONG_CREDENTIALS(34),
     /** The name does not begin with the prefix that the principal is limited to. */
-    NOT_ALLOWED(35);
+    NOT_ALLOWED(35),
+    /** The token comes from another issuer than the one that the gateway enforces. */
+    WRONG_ISSUER(36),
+    /** The resource belongs to another partition. */
+    WRONG_PARTITION(37);
 
     private static final Verdict[] BY_CODE = new Verdict[64];
 
@@ -85,10 +89,14 @@ public enum Verdict {
     /**
      * Whether refusals with this verdict are journaled for audit.
      *
-     * @return true for STALE_TOKEN, BAD_SEAL, NOT_OWNER and PAYLOAD_MISMATCH
+     * @return true for STALE_TOKEN, BAD_SEAL, NOT_OWNER, PAYLOAD_MISMATCH and WRONG_ISSUER
      */
     public boolean isAudited() {
-        return this == STALE_TOKEN || this == BAD_SEAL || this == NOT_OWNER || this == PAYLOAD_MISMATCH;
+        return this == STALE_TOKEN
+                || this == BAD_SEAL
+                || this == NOT_OWNER
+                || this == PAYLOAD_MISMATCH
+                || this == WRONG_ISSUER;
     }
 
     /**

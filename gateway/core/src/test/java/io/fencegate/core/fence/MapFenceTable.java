@@ -1,7 +1,9 @@
 package io.fencegate.core.fence;
 
 import io.fencegate.core.grant.Verdict;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ final class MapFenceTable implements FenceTable {
     private static final class Resource {
         private final int handle;
         private final byte[] name;
+        private int incarnation;
         private final CRC32C running = new CRC32C();
         private long token;
         private long clientId;
@@ -42,6 +45,8 @@ final class MapFenceTable implements FenceTable {
     private final int payloadLengthMax;
     private long floor;
     private boolean hadOwner;
+    private long reclaimedToken;
+    private final Deque<Integer> vacant = new ArrayDeque<>();
 
     MapFenceTable(final int capacity, final int nameBytesMax, final int payloadLengthMax) {
         this.capacity = capacity;
@@ -64,6 +69,9 @@ final class MapFenceTable implements FenceTable {
         if (resource != null && request.token() == resource.token) {
             return Verdict.OPENED;
         }
+        if (resource == null && request.token() <= reclaimedToken) {
+            return Verdict.STALE_TOKEN;
+        }
         if (resource == null && isFull(request)) {
             return Verdict.TABLE_FULL;
         }
@@ -76,7 +84,7 @@ final class MapFenceTable implements FenceTable {
     @Override
     public int raise(final OpenRequest request) {
         Resource resource = byName.get(key(request));
-        if (request.token() <= (resource == null ? 0 : resource.token)) {
+        if (request.token() <= (resource == null ? reclaimedToken : resource.token)) {
             throw new IllegalStateException("token too low");
         }
         if (resource == null) {
@@ -84,8 +92,13 @@ final class MapFenceTable implements FenceTable {
                 throw new IllegalStateException("table is full");
             }
             resource = new Resource(
-                    byHandle.size(), bytes(request.nameBuffer(), request.nameOffset(), request.nameLength()));
-            byHandle.add(resource);
+                    vacant.isEmpty() ? byHandle.size() : vacant.pop(),
+                    bytes(request.nameBuffer(), request.nameOffset(), request.nameLength()));
+            if (resource.handle == byHandle.size()) {
+                byHandle.add(resource);
+            } else {
+                resource.incarnation = byHandle.set(resource.handle, resource).incarnation;
+            }
             byName.put(key(request), resource);
         }
         resource.token = request.token();
@@ -107,6 +120,54 @@ final class MapFenceTable implements FenceTable {
     }
 
     @Override
+    public void reclaim(final int handle) {
+        if (isVacant(handle) || hasRecord(handle)) {
+            throw new IllegalStateException("not idle");
+        }
+        final Resource empty = new Resource(handle, new byte[0]);
+        final Resource old = byHandle.set(handle, empty);
+        byName.values().remove(old);
+        empty.token = old.token;
+        empty.incarnation = old.incarnation + 1;
+        reclaimedToken = Math.max(reclaimedToken, old.token);
+        vacant.push(handle);
+    }
+
+    @Override
+    public long reclaimedToken() {
+        return reclaimedToken;
+    }
+
+    @Override
+    public boolean isVacant(final int handle) {
+        return resource(handle).name.length == 0;
+    }
+
+    @Override
+    public int incarnation(final int handle) {
+        return resource(handle).incarnation;
+    }
+
+    @Override
+    public boolean hasRecord(final int handle) {
+        return resource(handle).lastToken != 0 && resource(handle).lastLocator != RecordRef.DELETION_LOCATOR;
+    }
+
+    @Override
+    public boolean isShortOfNameSpace() {
+        return nameBytesMax
+                        - byHandle.stream()
+                                .mapToInt(resource -> resource.name.length)
+                                .sum()
+                < nameBytesMax / 16;
+    }
+
+    @Override
+    public long user(final int handle) {
+        return resource(handle).opener;
+    }
+
+    @Override
     public long floor() {
         return floor;
     }
@@ -123,7 +184,7 @@ final class MapFenceTable implements FenceTable {
         if (token > resource.token || session == NO_SESSION) {
             throw new IllegalStateException("never opened");
         }
-        if (token < Math.max(resource.token, floor)) {
+        if (token < Math.max(resource.token, floor) || isVacant(handle)) {
             return Verdict.STALE_TOKEN;
         }
         if (clientId != resource.clientId) {
@@ -167,7 +228,8 @@ final class MapFenceTable implements FenceTable {
         }
         final CRC32C crc = new CRC32C();
         crc.update(bytes(request.payloadBuffer(), request.payloadOffset(), request.payloadLength()));
-        if ((int) crc.getValue() != request.payloadCrc()) {
+        if ((int) crc.getValue() != request.payloadCrc()
+                && (request.payloadLength() > 0 || request.payloadCrc() != -1)) {
             return Verdict.CORRUPT_PAYLOAD;
         }
         return room ? Verdict.ACCEPTED : Verdict.STORAGE_FULL;
@@ -290,7 +352,7 @@ final class MapFenceTable implements FenceTable {
         for (final Resource resource : byHandle) {
             nameBytes += resource.name.length;
         }
-        return byHandle.size() == capacity || nameBytes > nameBytesMax;
+        return byName.size() == capacity || nameBytes > nameBytesMax;
     }
 
     private Resource resource(final int handle) {
@@ -309,7 +371,7 @@ final class MapFenceTable implements FenceTable {
     }
 
     private static byte[] bytes(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] bytes = new byte[length];
+        byte[] bytes = new byte[length];
         if (length > 0) {
             buffer.getBytes(offset, bytes);
         }

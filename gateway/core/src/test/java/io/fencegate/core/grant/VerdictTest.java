@@ -17,7 +17,8 @@ final class VerdictTest {
                 "ACCEPTED=1 DUPLICATE=2 OPENED=3 FOUND=4 MALFORMED=10 RECOVERING=11 OVERLOADED=12 SESSION_LIMIT=13 "
                         + "BAD_SEAL=20 STALE_TOKEN=21 NOT_OWNER=22 TABLE_FULL=23 STORAGE_FULL=24 UNKNOWN_RESOURCE=25 "
                         + "NOT_OPEN=26 PAYLOAD_MISMATCH=27 SEQUENCE_GAP=28 TOO_LARGE=29 CORRUPT_PAYLOAD=30 "
-                        + "NO_RECORD=31 TRIMMED=32 LOGIN_REQUIRED=33 WRONG_CREDENTIALS=34 NOT_ALLOWED=35",
+                        + "NO_RECORD=31 TRIMMED=32 LOGIN_REQUIRED=33 WRONG_CREDENTIALS=34 NOT_ALLOWED=35 "
+                        + "WRONG_ISSUER=36 WRONG_PARTITION=37",
                 Arrays.stream(Verdict.values()).map(v -> v + "=" + v.code()).collect(Collectors.joining(" ")));
     }
 
@@ -84,7 +85,12 @@ final class VerdictTest {
         final Set<Verdict> audited =
                 Arrays.stream(Verdict.values()).filter(Verdict::isAudited).collect(Collectors.toSet());
         assertEquals(
-                EnumSet.of(Verdict.STALE_TOKEN, Verdict.BAD_SEAL, Verdict.NOT_OWNER, Verdict.PAYLOAD_MISMATCH),
+                EnumSet.of(
+                        Verdict.STALE_TOKEN,
+                        Verdict.BAD_SEAL,
+                        Verdict.NOT_OWNER,
+                        Verdict.PAYLOAD_MISMATCH,
+                        Verdict.WRONG_ISSUER),
                 audited);
     }
 }

@@ -180,6 +180,11 @@ final class BatchPublisher implements Proposals {
     }
 
     @Override
+    public void reclaim(final int handle, final long token) {
+        add(next().encodeFenceReclaimed(handle, token));
+    }
+
+    @Override
     public long fenceOffsetAppended() {
         return requestBarrier();
     }

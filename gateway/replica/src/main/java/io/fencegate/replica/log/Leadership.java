@@ -1,5 +1,6 @@
 package io.fencegate.replica.log;
 
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.replica.state.AckTracker;
 import io.fencegate.replica.state.LeaderRules;
@@ -28,12 +29,20 @@ public final class Leadership {
     private final LeaderRules rules;
 
     /**
+     * The local settings by which a leader decides.
+     *
+     * @param sealer verifies opens
+     * @param limits of sessions
+     * @param scope the tokens and names that it takes
+     */
+    public record Settings(Sealer sealer, SessionLimits limits, GatewayScope scope) {}
+
+    /**
      * Begins to lead from the committed state.
      *
      * @param state which must end where the log ends
      * @param memory overwritten
-     * @param sealer verifies opens
-     * @param limits of sessions
+     * @param settings of this member
      * @param responses sends responses; it reads records by the locators of {@code state}'s table
      * @param tally counts verdicts
      * @param isLowOnSpace whether writes are refused with {@code STORAGE_FULL}
@@ -41,8 +50,7 @@ public final class Leadership {
     public Leadership(
             final ReplicaState state,
             final LeaderMemory memory,
-            final Sealer sealer,
-            final SessionLimits limits,
+            final Settings settings,
             final Outlet responses,
             final Tally tally,
             final BooleanSupplier isLowOnSpace) {
@@ -50,8 +58,8 @@ public final class Leadership {
         this.state = state;
         memory.fences().copyFrom(state.fences());
         batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
-        final LawParts parts = new LawParts(memory.fences(), sealer, batches, acks, true);
-        rules = new LeaderRules(parts, batches, state.fences(), limits, responses, tally);
+        final LawParts parts = new LawParts(memory.fences(), settings.sealer(), batches, acks, true, settings.scope());
+        rules = new LeaderRules(parts, batches, state.fences(), settings.limits(), responses, tally);
         batches.requestBarrier();
     }
 

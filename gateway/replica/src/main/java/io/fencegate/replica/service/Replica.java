@@ -11,8 +11,10 @@ import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.GatewayAgents;
 import io.fencegate.storage.GatewayConfig;
+import io.fencegate.storage.PartitionFile;
 import io.fencegate.storage.line.GatewayFacts;
 import io.fencegate.storage.recovery.FenceRecovery;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.replay.ReplayBounds;
 import java.security.SecureRandom;
 import org.agrona.CloseHelper;
@@ -45,6 +47,11 @@ final class Replica implements AutoCloseable {
     void open(final JournalSeeding seeding, final LogPoint snapshot, final ReplayBounds bounds, final Runnable idle) {
         journal = seeding.open(snapshot.position(), this::newRecovery);
         fences.raiseFloor(journal.recovered().floor());
+        checkScope();
+        // Beside the journal, which may be replaced by a copy. The check above covers a journal that was copied or
+        // imported.
+        PartitionFile.claim(
+                config.journal().directory().getParent(), config.scope().partition(), false);
         leaderMemory = LeaderMemory.of(fences);
         memberJournal = new MemberJournal(journal, () -> {
             wakeAgents();
@@ -66,6 +73,8 @@ final class Replica implements AutoCloseable {
 
     /** Prepares to decide requests, from the committed state on. */
     Leadership newLeadership() {
+        // Again, because a member without fences has nothing to compare its settings with at its start.
+        checkScope();
         final GatewayFacts facts = new GatewayFacts(
                 journal.identity(),
                 journal.generation(),
@@ -74,8 +83,7 @@ final class Replica implements AutoCloseable {
         return new Leadership(
                 state,
                 leaderMemory,
-                agents.sealer(),
-                config.sessions(),
+                new Leadership.Settings(agents.sealer(), config.sessions(), config.scope()),
                 agents.line().responses(facts, journal.reader(), fences),
                 agents.counters(),
                 parts.quorum()::isLowOnSpace);
@@ -106,6 +114,11 @@ final class Replica implements AutoCloseable {
         CloseHelper.closeAll(this::closeEventLoop, agents::stopBackground, journal, agents, leaderMemory, fences);
     }
 
+    private void checkScope() {
+        ScopeMismatchException.check(
+                config.scope(), fences, config.journal().directory().toString());
+    }
+
     private void closeEventLoop() {
         if (agents.line() != null) {
             agents.line().onClose();
@@ -118,6 +131,9 @@ final class Replica implements AutoCloseable {
         fences = new OffHeapFenceTable(
                 limits.resourcesMax(), limits.nameBytesMax(), limits.payloadLengthMax(), new SecureRandom().nextLong());
         return new FenceRecovery(
-                fences, config.journal().directory().toString(), agents.sealer().hasKey(), () -> {});
+                fences,
+                config.journal().directory().toString(),
+                agents.sealer().hasKey() || config.scope().issuer().isExternal(),
+                () -> {});
     }
 }

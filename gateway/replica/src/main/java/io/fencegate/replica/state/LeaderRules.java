@@ -97,7 +97,7 @@ public final class LeaderRules implements LineLaw {
     /** Only the committed table has locators. Its last record is the one that the read found, or a newer one. */
     private Outlet.Result onResponse(final Session session, final Answer answer, final long durablePosition) {
         if (answer.kind() == AnswerKind.LAST_RECORD && answer.record().locator() == 0) {
-            answer.lastRecord(answer.correlationId(), answer.templateId(), committed, answer.handle());
+            answer.refreshLastRecord(committed);
             if (answer.record().position() > durablePosition) {
                 return Outlet.Result.WAITS;
             }

@@ -3,6 +3,7 @@ package io.fencegate.replica.state;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.RecordRef;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
 
@@ -156,11 +157,19 @@ public final class ReplicaState {
     private void apply(final RecordView record) {
         switch (record.kind()) {
             case WRITE_ACCEPTED -> {
-                stored.set(journal.generation(), record.position(), journal.append(record));
+                final long locator = journal.append(record);
+                stored.set(
+                        journal.generation(),
+                        record.position(),
+                        record.isDeletion() ? RecordRef.DELETION_LOCATOR : locator);
                 fences.accepted(record.handle(), record.token(), record.sequence(), record.payloadCrc(), stored);
             }
             case FENCE_RAISED -> {
                 raise(record);
+                journal.append(record);
+            }
+            case FENCE_RECLAIMED -> {
+                fences.reclaim(record.handle());
                 journal.append(record);
             }
             case REQUEST_REFUSED -> journal.append(record);
@@ -171,16 +180,16 @@ public final class ReplicaState {
     private void raise(final RecordView record) {
         fence.name(record.bytes(), 0, record.bytes().capacity());
         fence.grant(record.token(), record.clientId(), record.seal());
-        if (record.seal() != 0 && !hasKey) {
+        if (record.seal() != 0 && !hasKey && !Issuer.isMark(record.seal())) {
             throw new UnfitMemberException(
                     "the cluster verifies seals, but this member has no key; set seal.key.file as on the others");
         }
-        if (fences.checkOpen(fence, true, true) == Verdict.TABLE_FULL) {
+        if (fences.checkOpen(fence, true, true) == Verdict.TABLE_FULL || record.handle() >= fences.capacity()) {
             throw new UnfitMemberException("the cluster's fences do not fit in this member's table: resourcesMax="
                     + fences.capacity() + " nameBytesMax=" + fences.nameBytesMax()
                     + "; set fences.capacity and fences.names.length as on the others");
         }
-        final int handle = fences.raise(fence);
+        final int handle = fences.raise(fence, record.handle());
         if (handle != record.handle()) {
             throw new IllegalStateException(
                     "the log assigns a different handle: handle=" + record.handle() + " expected=" + handle);

@@ -33,6 +33,11 @@ class LogFormatTest implements ReplicaJournal {
             + "f17816174a00000034000300ee1302000300000000000000000000000000000033000000000000000000000000000000"
             + "0700000000000000010000000000000009000000020000006869000000000000";
 
+    /** The same records in journal schema version 3; {@link #BATCH} has version 2. */
+    private static final String BATCH_SCHEMA_3 = BATCH.replace("ee130200", "ee130300")
+            .replace("0014dfd0", "186a9031")
+            .replace("f1781617", "aadcad62");
+
     private static final String SNAPSHOT =
             "01034746" + "22000000" + "1100000000000000" + "0100000000000000" + "0500000000000000";
 
@@ -53,7 +58,7 @@ class LogFormatTest implements ReplicaJournal {
         proposeFence();
         proposeWrite(1, text("hi"));
         leader.flush(this::append, 0);
-        assertEquals(List.of(BATCH), log);
+        assertEquals(List.of(BATCH_SCHEMA_3), log);
 
         final DirectBuffer snapshot = new ReplicaSnapshot(START, 5).encode();
         assertEquals(SNAPSHOT, hex(snapshot, 0, snapshot.capacity()));

@@ -6,9 +6,8 @@ import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.ResourceName;
-import io.fencegate.core.grant.Sealer;
-import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.AnswerQueue;
@@ -31,8 +30,8 @@ final class LineFlow implements RequestHandler {
     private final Sessions sessions;
     private final SessionNumbers numbers;
     private final FenceTable fences;
-    private final Sealer sealer;
-    private final FenceProof proof;
+    private final Partition partition;
+    private final OpenFlow opens;
     private final Recorder recorder;
     private final Refusals refusals;
     private final Tally tally;
@@ -53,11 +52,12 @@ final class LineFlow implements RequestHandler {
             final Refusals refusals,
             final Tally tally) {
         this.sessions = sessions;
-        this.proof = proof;
+
         this.refusals = refusals;
         this.tally = tally;
         fences = parts.fences();
-        sealer = parts.sealer();
+        partition = parts.scope().partition();
+        opens = new OpenFlow(parts, sessions, proof, refusals);
         recorder = parts.recorder();
         numbers = new SessionNumbers(recorder.generation());
     }
@@ -93,12 +93,14 @@ final class LineFlow implements RequestHandler {
     public void onOpen(final Session session, final long correlationId, final OpenRequest open) {
         final AnswerQueue answers = session.answers();
         final Answer answer = answers.reserve();
-        final Verdict verdict = decideOpen(session, open);
+        final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
+        final Verdict verdict = refusal == null ? opens.decide(open) : refusal;
         if (verdict == Verdict.OPENED) {
-            openBehindFence(session, answer, correlationId, open);
+            opens.accept(session, answer, correlationId, open);
         } else {
             answer.openRefused(verdict, correlationId, open.token());
-            refuseOpen(session, answer, open);
+            tally.count(verdict);
+            opens.refuse(session, answer, open);
         }
         answers.add();
     }
@@ -120,6 +122,13 @@ final class LineFlow implements RequestHandler {
     }
 
     @Override
+    public void onClose(final Session session, final int handle, final long token) {
+        if (isKnown(handle)) {
+            opens.onClose(session, handle, token);
+        }
+    }
+
+    @Override
     public void onRead(final Session session, final long correlationId, final OpenRequest read) {
         final Verdict refusal = refusalOfName(session, read);
         final int handle = refusal == null ? fences.find(read) : FenceTable.NO_HANDLE;
@@ -131,6 +140,9 @@ final class LineFlow implements RequestHandler {
         final Verdict refusal;
         if (session.answers().isFull()) {
             refusal = Verdict.OVERLOADED;
+        } else if (isReassigned(session, handle)) {
+            // UNKNOWN_RESOURCE would claim that the resource has no record.
+            refusal = Verdict.NOT_OPEN;
         } else {
             refusal = mayKnow(session, handle) ? null : Verdict.NOT_ALLOWED;
         }
@@ -152,6 +164,9 @@ final class LineFlow implements RequestHandler {
             refuseRequest(session, answer, Verdict.NO_RECORD, correlationId, templateId);
         } else {
             answer.lastRecord(correlationId, templateId, fences, handle);
+            if (answer.verdict() == Verdict.NO_RECORD) {
+                tally.count(Verdict.NO_RECORD);
+            }
             session.answers().add();
         }
     }
@@ -171,18 +186,8 @@ final class LineFlow implements RequestHandler {
         session.leave(SessionEnd.GOODBYE);
     }
 
-    private Verdict decideOpen(final Session session, final OpenRequest open) {
-        final Verdict refusal = Token.isValid(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
-        if (refusal != null) {
-            return refusal;
-        }
-        final boolean sealVerified = sealer.verifies(
-                open.seal(), open.token(), open.clientId(), open.nameBuffer(), open.nameOffset(), open.nameLength());
-        return fences.checkOpen(open, sealVerified, recorder.hasRoomForFence());
-    }
-
     /** Why the session may not ask for a resource of this name, known or not; null if it may. */
-    private static Verdict refusalOfName(final Session session, final OpenRequest request) {
+    private Verdict refusalOfName(final Session session, final OpenRequest request) {
         if (!ResourceName.isValid(request.nameBuffer(), request.nameOffset(), request.nameLength())) {
             return Verdict.MALFORMED;
         }
@@ -190,11 +195,16 @@ final class LineFlow implements RequestHandler {
             return Verdict.OVERLOADED;
         }
         final boolean mayUse = session.mayUse(request.nameBuffer(), request.nameOffset(), request.nameLength());
-        return mayUse ? null : Verdict.NOT_ALLOWED;
+        if (!mayUse) {
+            return Verdict.NOT_ALLOWED;
+        }
+        return partition.contains(request.nameBuffer(), request.nameOffset(), request.nameLength())
+                ? null
+                : Verdict.WRONG_PARTITION;
     }
 
     private Verdict decideWrite(final Session session, final WriteRequest write) {
-        if (!Token.isValid(write.token()) || write.sequence() <= 0) {
+        if (!opens.isWellFormed(write.token()) || write.sequence() <= 0) {
             return Verdict.MALFORMED;
         }
         if (session.answers().isFull()) {
@@ -207,7 +217,19 @@ final class LineFlow implements RequestHandler {
             fences.disown(write.handle(), fences.owner(write.handle()));
             verdict = fences.checkWrite(session.number(), write, hasRoom);
         }
-        return verdict.isSuccess() || mayKnow(session, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
+        if (verdict.isSuccess()) {
+            return verdict;
+        }
+        if (isReassigned(session, write.handle()) && write.token() <= fences.reclaimedToken()) {
+            // It may be meant for the handle's earlier resource. The client opens by name, and gets the exact verdict.
+            return Verdict.UNKNOWN_RESOURCE;
+        }
+        return mayKnow(session, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
+    }
+
+    /** Whether a handle may name another resource than the session believes. */
+    private boolean isReassigned(final Session session, final int handle) {
+        return isKnown(handle) && fences.incarnation(handle) != 0 && fences.owner(handle) != session.number();
     }
 
     /** What a resource holds, and who fences it, is nobody's business who may not open it. */
@@ -220,42 +242,13 @@ final class LineFlow implements RequestHandler {
         return handle >= 0 && handle < fences.size();
     }
 
-    private void openBehindFence(
-            final Session session, final Answer answer, final long correlationId, final OpenRequest open) {
-        int handle = fences.find(open);
-        final long fenceOffset;
-        if (handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle)) {
-            handle = fences.raise(open);
-            fenceOffset = recordFence(session, handle, open);
-        } else {
-            fences.suspend(handle, session.number());
-            // The fence itself may still wait for its sync; none behind this offset is older.
-            fenceOffset = recorder.fenceOffsetAppended();
-        }
-        answer.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);
-    }
-
-    private long recordFence(final Session session, final int handle, final OpenRequest open) {
-        recorder.appendFenceRaised(handle, open, session.identity());
-        return recorder.logFence(handle, open);
-    }
-
-    private void refuseOpen(final Session session, final Answer answer, final OpenRequest open) {
-        final Verdict verdict = answer.verdict();
-        tally.count(verdict);
-        if (verdict.isAudited()) {
-            final int handle = fences.find(open);
-            if (verdict != Verdict.BAD_SEAL) {
-                proof.tell(handle, open, answer);
-            }
-            refusals.onOpen(verdict, session, open, handle);
-        }
-    }
-
     private void accept(final Answer answer, final WriteRequest write) {
         final long position = recorder.appendAccepted(write);
         tally.accepted(write.payloadLength());
-        record.set(recorder.generation(), position, recorder.lastLocator());
+        record.set(
+                recorder.generation(),
+                position,
+                write.isDeletion() ? RecordRef.DELETION_LOCATOR : recorder.lastLocator());
         fences.accepted(write.handle(), write.token(), write.sequence(), write.payloadCrc(), record);
         answer.writeAccepted(Verdict.ACCEPTED, write.handle(), write.token(), write.sequence(), position);
         answer.record().set(record.generation(), position, record.locator());

@@ -80,6 +80,14 @@ public interface Recorder {
      */
     long logFence(int handle, OpenRequest open);
 
+    /**
+     * Adds a reclaimed fence to the journal and the fence log. It is synced with the next fence.
+     *
+     * @param handle that becomes vacant
+     * @param token of its fence
+     */
+    void reclaim(int handle, long token);
+
     /** Where the fence log ends. @return offset behind its last entry */
     long fenceOffsetAppended();
 

@@ -59,6 +59,13 @@ final class RequestGate implements RequestHandler {
     }
 
     @Override
+    public void onClose(final Session session, final int handle, final long token) {
+        if (isWelcomed(session, WireTemplates.CLOSE)) {
+            law.onClose(session, handle, token);
+        }
+    }
+
+    @Override
     public void onRead(final Session session, final long correlationId, final OpenRequest read) {
         if (isWelcomed(session, WireTemplates.READ)) {
             law.onRead(session, correlationId, read);

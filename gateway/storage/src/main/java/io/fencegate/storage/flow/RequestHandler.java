@@ -52,6 +52,17 @@ public interface RequestHandler {
     void onWrite(Session session, WriteRequest write);
 
     /**
+     * A holder no longer uses a resource. This adds no response, and by default does nothing.
+     *
+     * @param session that opened it
+     * @param handle of the resource
+     * @param token of that open
+     */
+    default void onClose(final Session session, final int handle, final long token) {
+        // Only a handler that reclaims fences needs to know.
+    }
+
+    /**
      * Somebody reads the last record of a resource.
      *
      * @param session that sent it

@@ -106,7 +106,7 @@ public final class ServingLaw implements LineLaw {
 
     private void onOpenDecided(final Session session, final Answer answer, final int handle) {
         tally.count(answer.verdict());
-        if (!answer.verdict().isSuccess()) {
+        if (!answer.verdict().isSuccess() && handle != FenceTable.NO_HANDLE) {
             refusals.onOvertakenOpen(session, answer, handle);
         }
     }

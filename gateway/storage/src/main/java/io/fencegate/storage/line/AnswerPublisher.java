@@ -121,7 +121,7 @@ final class AnswerPublisher implements Outlet {
             final long positionGone = ref.position();
             final Verdict refusal = fetched.refusal();
             fetched.seen(session);
-            answer.lastRecord(answer.correlationId(), answer.templateId(), fences, answer.handle());
+            answer.refreshLastRecord(fences);
             if (ref.position() != positionGone) {
                 // Retention may have removed it since then: the last record of now is as good an answer.
                 return Result.WAITS;

@@ -68,7 +68,8 @@ public enum GatewayCounter {
             Verdict.TRIMMED,
             Verdict.CORRUPT_PAYLOAD,
             Verdict.OVERLOADED,
-            Verdict.RECOVERING),
+            Verdict.RECOVERING,
+            Verdict.WRONG_PARTITION),
 
     /** Sessions that may be welcomed at a time. */
     SESSIONS_MAX(5118, "sessionsMax", false, "limit on established sessions"),

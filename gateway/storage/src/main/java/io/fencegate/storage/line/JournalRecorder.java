@@ -96,6 +96,12 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
+    public void reclaim(final int handle, final long token) {
+        appender.appendFenceReclaimed(handle, token);
+        fenceLog.appendReclaim(handle, token);
+    }
+
+    @Override
     public long fenceOffsetAppended() {
         return fenceLog.appendedOffset();
     }

@@ -198,7 +198,12 @@ public final class LineAgent implements Agent {
         final Journal journal = recovered.journal();
         final JournalRecorder recorder = new JournalRecorder(journal, recovered.appended());
         final LawParts parts = new LawParts(
-                recovered.fences(), recovered.sealer(), recorder, recorder, recovered.durability() == Durability.DISK);
+                recovered.fences(),
+                recovered.sealer(),
+                recorder,
+                recorder,
+                recovered.durability() == Durability.DISK,
+                recovered.scope());
         final GatewayFacts facts = new GatewayFacts(
                 journal.identity(), journal.generation(), recovered.payloadLengthMax(), limits.answersPendingMax());
         return new ServingLaw(parts, limits, responses(facts, journal.reader(), recovered.fences()), counters);

@@ -2,6 +2,7 @@ package io.fencegate.storage.line;
 
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wire.CloseDecoder;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
@@ -32,6 +33,7 @@ final class RequestAdapter {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final HelloDecoder hello = new HelloDecoder();
     private final OpenDecoder open = new OpenDecoder();
+    private final CloseDecoder close = new CloseDecoder();
     private final WriteDecoder write = new WriteDecoder();
     private final ReadDecoder read = new ReadDecoder();
     private final ReadByHandleDecoder readByHandle = new ReadByHandleDecoder();
@@ -107,6 +109,10 @@ final class RequestAdapter {
             case IdentifyDecoder.TEMPLATE_ID:
                 onIdentify(session, buffer, body, bodyLength);
                 break;
+            case CloseDecoder.TEMPLATE_ID:
+                onClose(session, buffer, body, bodyLength);
+                break;
+
             case KeepAliveDecoder.TEMPLATE_ID:
                 if (isBlock(KeepAliveDecoder.BLOCK_LENGTH, bodyLength)) {
                     handler.onKeepAlive(session);
@@ -178,6 +184,15 @@ final class RequestAdapter {
                 .header(write.handle(), write.token(), write.sequence(), (int) write.payloadCrc())
                 .payload(buffer, body + payload, bodyLengthSent - payload);
         handler.onWrite(session, writeRequest);
+    }
+
+    private void onClose(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
+        if (!isBlock(CloseDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onMalformed(session, 0, CloseDecoder.TEMPLATE_ID);
+            return;
+        }
+        close.wrap(buffer, body, header.blockLength(), header.version());
+        handler.onClose(session, close.handle(), close.token());
     }
 
     private void onRead(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {

@@ -30,6 +30,7 @@ public final class ResourceInquiry {
     private final RecordRef last = new RecordRef();
     private boolean isAbandoned;
     private int handle;
+    private boolean hasReclaims;
     private long lastToken;
     private long lastSequence;
     private long position;
@@ -67,6 +68,7 @@ public final class ResourceInquiry {
         }
         handle = fences.find(request);
         position = positionLast;
+        hasReclaims = fences.reclaimedToken() > 0;
         if (handle == FenceTable.NO_HANDLE) {
             last.set(0, 0, 0);
         } else {
@@ -122,5 +124,10 @@ public final class ResourceInquiry {
     /** Position of the journal's last record of any kind, as the line answered. @return from 1 */
     public long position() {
         return position;
+    }
+
+    /** {@return whether any handle has changed its name, so that records have to be selected by name} */
+    public boolean hasReclaims() {
+        return hasReclaims;
     }
 }

@@ -3,6 +3,7 @@ package io.fencegate.storage.recovery;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.RecordRef;
+import io.fencegate.core.grant.Issuer;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import org.agrona.DirectBuffer;
@@ -46,22 +47,29 @@ public final class FenceRecovery implements RecoveryHandler {
 
     @Override
     public void onResource(final FenceState resource) {
-        if (resource.seal() != 0 && !hasKey) {
+        final int handle = resource.isVacant() ? fences.restoreVacant() : restore(resource);
+        if (handle != resource.handle()) {
+            throw new IllegalStateException("recovery assigned a different handle to a resource: handle="
+                    + resource.handle() + " restored=" + handle);
+        }
+        if (resource.reclaimedToken() > 0) {
+            fences.restoreReclaimed(handle, resource.reclaimedToken());
+        }
+    }
+
+    private int restore(final FenceState resource) {
+        if (resource.seal() != 0 && !hasKey && !Issuer.isMark(resource.seal())) {
             throw new SealKeyMissingException(directory);
         }
         final DirectBuffer name = resource.name();
         fence.name(name, 0, name.capacity()).grant(resource.token(), resource.clientId(), resource.seal());
         lastRecord.set(resource.lastGeneration(), resource.lastPosition(), resource.lastLocator());
-        final int handle = fences.restore(
+        return fences.restore(
                 fence,
                 resource.lastToken(),
                 resource.lastSequence(),
                 resource.lastPayloadCrc(),
                 resource.runningCrc(),
                 lastRecord);
-        if (handle != resource.handle()) {
-            throw new IllegalStateException("recovery assigned a different handle to a resource: handle="
-                    + resource.handle() + " restored=" + handle);
-        }
     }
 }

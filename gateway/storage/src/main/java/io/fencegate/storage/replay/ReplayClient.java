@@ -169,6 +169,8 @@ final class ReplayClient implements AutoCloseable {
             end(Verdict.MALFORMED, 0);
         } else if (!channel.session().mayUse(request.name(), 0, request.nameLength())) {
             end(Verdict.NOT_ALLOWED, 0);
+        } else if (!source.contains(request.name(), request.nameLength())) {
+            end(Verdict.WRONG_PARTITION, 0);
         } else if (!hasRoom) {
             end(Verdict.SESSION_LIMIT, 0);
         } else {
@@ -204,7 +206,9 @@ final class ReplayClient implements AutoCloseable {
     }
 
     private void onResource(final RecordRef last, final long nowNs) {
-        if (last.position() == 0) {
+        // A name without a record may have had some, before it was deleted and reclaimed: a follower must not miss
+        // those.
+        if (last.position() == 0 && !(request.isFollowing() && inquiry.hasReclaims())) {
             if (request.isFollowing()) {
                 positionLeast = Math.max(positionLeast, inquiry.position() + 1);
             } else {
@@ -215,7 +219,7 @@ final class ReplayClient implements AutoCloseable {
         positionEnd = request.isFollowing() ? Long.MAX_VALUE : last.position();
         open(positionLeast, nowNs);
         final long historyBegin = reader.positionFirst();
-        if (last.position() < historyBegin) {
+        if (last.position() < historyBegin && last.position() > 0 && !last.isDeletion()) {
             beginWithLast(last, nowNs);
         } else if (positionLeast > 0 && positionLeast < historyBegin) {
             end(Verdict.TRIMMED, historyBegin);
@@ -258,7 +262,11 @@ final class ReplayClient implements AutoCloseable {
 
     private void open(final long position, final long nowNs) {
         CloseHelper.close(reader);
-        reader = source.open(inquiry.handle(), position, nowNs);
+        reader = source.open(
+                request.name().getStringWithoutLengthUtf8(0, request.nameLength()),
+                inquiry.hasReclaims() ? FenceTable.NO_HANDLE : inquiry.handle(),
+                position,
+                nowNs);
     }
 
     private int read(final long nowNs) {

@@ -6,7 +6,6 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
 import io.fencegate.codecs.wire.ReplayDecoder;
 import io.fencegate.core.grant.ResourceName;
-import io.fencegate.core.grant.Token;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -51,7 +50,7 @@ final class ReplayRequest {
         token = replay.token();
         sequence = replay.sequence();
         isFollowing = replay.following() == 1;
-        final boolean isBegin = token == 0 && sequence == 0 || Token.isValid(token) && sequence > 0;
+        final boolean isBegin = token == 0 && sequence == 0 || token > 0 && sequence > 0;
         if (position < 0 || !isBegin || replay.following() > 1 || replay.resourceLength() != nameLength) {
             return false;
         }

@@ -1,5 +1,7 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.Replay;
@@ -10,6 +12,7 @@ import io.fencegate.storage.durability.Durability;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,7 @@ public final class ReplaySource implements AutoCloseable {
     private final ErrorHandler errors;
     private final ReplayBounds bounds;
     private final StoredRecords stored;
+    private Partition partition = Partition.WHOLE;
     private long openedNs;
     private long tendedNs;
     private final Set<String> told = new HashSet<>();
@@ -86,6 +90,21 @@ public final class ReplaySource implements AutoCloseable {
         return bounds.durablePosition();
     }
 
+    /**
+     * Restricts replays to one partition's names. Call it before the replay agent starts.
+     *
+     * @param only the gateway's partition
+     * @return this
+     */
+    public ReplaySource of(final Partition only) {
+        partition = only;
+        return this;
+    }
+
+    boolean contains(final DirectBuffer name, final int length) {
+        return partition.contains(name, 0, length);
+    }
+
     boolean isServing() {
         return bounds.isServing();
     }
@@ -109,10 +128,10 @@ public final class ReplaySource implements AutoCloseable {
     }
 
     /** Opens a reader of a resource's accepted records from a position on. */
-    JournalReader open(final int handle, final long position, final long nowNs) {
+    JournalReader open(final String resource, final int handle, final long position, final long nowNs) {
         openedNs = nowNs;
-        return Replay.of(directory)
-                .handle(handle)
+        final Replay replay = Replay.of(directory).resource(resource);
+        return (handle == FenceTable.NO_HANDLE ? replay : replay.handle(handle))
                 .nameless()
                 .kinds(RecordView.Kind.WRITE_ACCEPTED)
                 .positions(position, Long.MAX_VALUE)

@@ -23,6 +23,7 @@ public final class Answer {
     private long clientId;
     private int handle;
     private int templateId;
+    private int incarnation;
     private long sequenceLast;
     private long lastToken;
     private int crc;
@@ -134,7 +135,8 @@ public final class Answer {
     }
 
     /**
-     * Answers a read once its record is durable: the record that is the resource's last one now.
+     * Answers a read once its record is durable: the record that is the resource's last one now. If that is a
+     * deletion, the response is {@code NO_RECORD}.
      *
      * @param correlationId of the read
      * @param templateId of the read
@@ -142,7 +144,11 @@ public final class Answer {
      * @param handle of the resource
      */
     public void lastRecord(final long correlationId, final int templateId, final FenceTable fences, final int handle) {
-        begin(AnswerKind.LAST_RECORD, Verdict.FOUND);
+        final boolean hasRecord = fences.hasRecord(handle);
+        begin(
+                hasRecord ? AnswerKind.LAST_RECORD : AnswerKind.REQUEST_REFUSED,
+                hasRecord ? Verdict.FOUND : Verdict.NO_RECORD);
+        incarnation = fences.incarnation(handle);
         this.correlationId = correlationId;
         this.templateId = templateId;
         this.handle = handle;
@@ -151,6 +157,33 @@ public final class Answer {
         crc = fences.lastPayloadCrc(handle);
         fences.lastRecord(handle, record);
         positionNeeded = record.position();
+    }
+
+    /**
+     * Points a read at the record that is the last one now. If the resource has been deleted, it becomes a refusal.
+     *
+     * @param fences that hold the resource
+     */
+    public void refreshLastRecord(final FenceTable fences) {
+        if (isOf(fences)) {
+            lastRecord(correlationId, templateId, fences, handle);
+        } else {
+            requestRefused(Verdict.NO_RECORD, correlationId, templateId);
+        }
+    }
+
+    /**
+     * Notes which resource has the handle now. Call it after {@link #open}.
+     *
+     * @param fences that hold the resource
+     */
+    public void bind(final FenceTable fences) {
+        incarnation = fences.incarnation(handle);
+    }
+
+    /** Whether the handle still names the resource that this response is about. */
+    boolean isOf(final FenceTable fences) {
+        return incarnation == fences.incarnation(handle);
     }
 
     /**
@@ -285,6 +318,7 @@ public final class Answer {
         handle = 0;
         templateId = NO_TEMPLATE;
         sequenceLast = 0;
+        incarnation = 0;
         lastToken = 0;
         crc = 0;
         fenceToken = 0;

@@ -34,8 +34,8 @@ public final class FenceProof {
      * @param refusal that is completed
      */
     public void tell(final int handle, final OpenRequest open, final Answer refusal) {
-        final long floor = fences.floor();
-        if (handle != FenceTable.NO_HANDLE && fences.token(handle) >= floor) {
+        final long floor = fences.tokenLeast(handle);
+        if (handle != FenceTable.NO_HANDLE && fences.token(handle) == floor) {
             tell(handle, refusal);
         } else {
             refusal.fencedBy(floor, 0, sealer.proof(floor, 0, open.nameBuffer(), open.nameOffset(), open.nameLength()));

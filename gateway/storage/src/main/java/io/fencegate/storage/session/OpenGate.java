@@ -51,6 +51,14 @@ public final class OpenGate implements Outlet {
             return next.onAnswer(session, answer, durablePosition);
         }
         final int handle = answer.handle();
+        if (!answer.isOf(fences)) {
+            // Overtaken, and the overtaking fence has been reclaimed. The name is gone, so there is no proof.
+            answer.openRefused(Verdict.STALE_TOKEN, answer.correlationId(), answer.token());
+            answer.fencedBy(fences.reclaimedToken(), 0, 0);
+            decided.onOpenDecided(session, answer, FenceTable.NO_HANDLE);
+            return next.onAnswer(session, answer, durablePosition);
+        }
+
         final Verdict verdict = fences.opened(handle, answer.token(), answer.clientId(), session.number());
         if (verdict != Verdict.OPENED) {
             // At once, for it tells of no record, and the one who has the resource now writes on and on.

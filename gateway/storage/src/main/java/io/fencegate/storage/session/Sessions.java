@@ -6,6 +6,7 @@ import org.agrona.collections.LongHashSet;
 public final class Sessions {
     private final LongHashSet numbers;
     private final int sessionsMax;
+    private long ended;
 
     /**
      * A gateway without clients.
@@ -41,7 +42,7 @@ public final class Sessions {
      * @param session of a client that has left
      */
     public void remove(final Session session) {
-        numbers.remove(session.number());
+        ended += numbers.remove(session.number()) ? 1 : 0;
     }
 
     /**
@@ -52,5 +53,10 @@ public final class Sessions {
      */
     public boolean isThere(final long number) {
         return numbers.contains(number);
+    }
+
+    /** {@return how many welcomed sessions have ended} */
+    public long ended() {
+        return ended;
     }
 }

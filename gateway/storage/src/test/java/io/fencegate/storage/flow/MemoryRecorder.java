@@ -84,6 +84,13 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     }
 
     @Override
+    public void reclaim(final int handle, final long token) {
+        effects.add("reclaim " + token);
+        position++;
+        fenceOffset += ENTRY_LENGTH;
+    }
+
+    @Override
     public long fenceOffsetAppended() {
         return fenceOffset;
     }

@@ -7,6 +7,10 @@ import static io.fencegate.storage.wire.WireFixture.T2;
 import static io.fencegate.storage.wire.WireFixture.T3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.IssuerRule;
+import io.fencegate.core.grant.Issuer;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
@@ -78,8 +82,23 @@ class EveryVerdictTest {
             meet(Verdict.OPENED, open(alice, "orders", T3 + 1));
             meet(Verdict.STORAGE_FULL, alice.write(0, T3 + 1, 1, "no room"));
         }
+        fixture.closeGateway();
+        try (WireFixture partition = new WireFixture(Files.createDirectory(directory.resolve("partition")))) {
+            partition.isUdp = fixture.isUdp;
+            openOutOfScope(partition);
+        }
         // What a gateway says while it recovers is told by LineByHandTest, where that lasts as long as it shall.
         assertEquals(EnumSet.complementOf(EnumSet.of(Verdict.RECOVERING)), met);
+    }
+
+    private void openOutOfScope(final WireFixture fixture) {
+        fixture.scope = new GatewayScope(IssuerRule.parse("etcd"), new Partition(Partition.indexOf("orders", 64), 64));
+        fixture.launch();
+        try (WireClient alice = fixture.welcomed(ALICE)) {
+            meet(Verdict.WRONG_ISSUER, open(alice, "orders", T1));
+            alice.sendOpen("bills", T1, Issuer.UNNAMED.mark());
+            meet(Verdict.WRONG_PARTITION, alice.reply());
+        }
     }
 
     private static void logIn(final WireClient client, final String name) {

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.codecs.idle.AdaptiveBackoffIdleStrategy;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.login.CredentialBook;
@@ -50,6 +51,7 @@ public final class WireFixture implements AutoCloseable {
     Threading threading = Threading.SHARED;
     SealKey.Source keys = SealKey.Source.of();
     Credentials credentials = CredentialBook.NONE;
+    GatewayScope scope = GatewayScope.DEFAULT;
     long freeFloorBytes;
     long segmentLength = 1 << 20;
     /** How clients come that do not say it. */
@@ -137,7 +139,8 @@ public final class WireFixture implements AutoCloseable {
                 limits,
                 threading,
                 keys,
-                credentials);
+                credentials,
+                scope);
     }
 
     void closeGateway() {

@@ -92,7 +92,10 @@ public enum EventKind {
     /** The journal holds this fence at the end: resource, token, clientId, generation, position. In order of position. */
     JOURNALED_FENCE,
     /** The journal holds this write at the end: resource, token, sequence, crc, generation, position. In order of position. */
-    JOURNALED_WRITE;
+    JOURNALED_WRITE,
+
+    /** A gateway forgot a fence without a record: token. */
+    FENCE_RECLAIMED;
 
     private static final String CALLED = "_CALLED";
     private static final String ENDED = "_ENDED";

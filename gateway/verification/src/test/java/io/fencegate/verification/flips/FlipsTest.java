@@ -45,7 +45,7 @@ class FlipsTest {
         final BiFunction<Integer, Long, List<String>> probe = (BiFunction<Integer, Long, List<String>>)
                 classes.loadClass(FlipsProbe.class.getName()).getConstructor().newInstance();
 
-        final List<String> broken = probe.apply(30, SEED);
+        final List<String> broken = probe.apply(150, SEED);
 
         assertTrue(broken.stream().anyMatch(words -> words.contains("what was synced was cut")), broken::toString);
     }

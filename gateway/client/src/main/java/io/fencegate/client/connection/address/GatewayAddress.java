@@ -1,7 +1,10 @@
 package io.fencegate.client.connection.address;
 
+import io.fencegate.client.gateway.GatewayPlace;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Translates the {@code gateway} parameter of a connection string into an Aeron channel. */
 public final class GatewayAddress {
@@ -14,9 +17,17 @@ public final class GatewayAddress {
 
     /**
      * Parses {@code ipc}, {@code host[:requestPort][/responsePort]}, or a comma-separated list of the latter for a
-     * replicated gateway. The response port defaults to the next one.
+     * replicated gateway. Semicolons separate partitions. The response port defaults to the next one.
      */
     public static String toChannel(final String text) {
+        final String channel = Arrays.stream(text.split(";", -1))
+                .map(GatewayAddress::ofPartition)
+                .collect(Collectors.joining(";"));
+        GatewayPlace.partitions(channel);
+        return channel;
+    }
+
+    private static String ofPartition(final String text) {
         if (text.equals("ipc")) {
             return IPC_CHANNEL;
         }

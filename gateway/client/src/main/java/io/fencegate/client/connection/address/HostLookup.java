@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Name and route look-ups for the hosts in endpoint lists and channels. They may block on the name service. */
 public final class HostLookup {
-    private static final Pattern HOST = Pattern.compile("(?:^|[=,])(\\[[^]]+]|[^=,|:?\\[\\]]+):\\d{1,5}(?=[,|]|$)");
+    private static final Pattern HOST = Pattern.compile("(?:^|[=,])(\\[[^]]+]|[^=,|:?\\[\\]]+):\\d{1,5}(?=[,;|]|$)");
     private static final int ANY_PORT = 9;
 
     private HostLookup() {}
@@ -54,7 +54,7 @@ public final class HostLookup {
 
     /** Returns whether any member of a replicated gateway resolves. The others then count as members that are down. */
     public static boolean isAnyMemberKnown(final String gatewayChannel) {
-        return gatewayChannel.matches("(?s).*,\\s*aeron:.*")
+        return gatewayChannel.matches("(?s).*[,;]\\s*aeron:.*")
                 && !unknownHosts(gatewayChannel).containsAll(hosts(gatewayChannel));
     }
 

@@ -41,7 +41,7 @@ public record LocalEndpoints(String aeronDirectory, String sequencer, String gat
         } catch (final IOException | IllegalArgumentException unreadable) {
             throw new NotReachableException("Cannot read " + file(directory) + ": " + unreadable, unreadable);
         }
-        if (!values.containsKey(SEQUENCER)) {
+        if (!values.containsKey(SEQUENCER) && !values.containsKey(GATEWAY)) {
             throw new NotReachableException(
                     file(directory) + " names no sequencer. Give its hosts in the connection string.", null);
         }
@@ -51,7 +51,10 @@ public record LocalEndpoints(String aeronDirectory, String sequencer, String gat
 
     public void write(final Path directory) throws IOException {
         final Properties values = new Properties();
-        values.putAll(Map.of(AERON_DIRECTORY, aeronDirectory, SEQUENCER, sequencer, GATEWAY, gateway));
+        values.putAll(Map.of(AERON_DIRECTORY, aeronDirectory, GATEWAY, gateway));
+        if (sequencer != null) {
+            values.put(SEQUENCER, sequencer);
+        }
         try (Writer writer = Files.newBufferedWriter(file(directory))) {
             values.store(writer, null);
         }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * One attempt for one waiter: acquire, raise the fence, hold, release. It is done once no lease can be left over.
  * If the waiter has no result by then, its slot starts another cycle. Guarded by the loop's mutex.
  */
-final class LeaseCycle {
+final class LeaseCycle implements LockCycle {
     private static final Duration QUEUE_WAIT = Duration.ofHours(24);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -62,24 +62,29 @@ final class LeaseCycle {
         this.queuePermits = queuePermits;
     }
 
-    boolean serves(final Waiter other) {
+    @Override
+    public boolean serves(final Waiter other) {
         return waiter == other && state != State.RELEASING;
     }
 
-    Tenure tenure() {
+    @Override
+    public Tenure tenure() {
         return tenure;
     }
 
-    boolean isResting() {
+    @Override
+    public boolean isResting() {
         return state == State.HELD && !tenure.isWriting() && waiter.ttl.toSeconds() >= 1;
     }
 
-    boolean isDone() {
+    @Override
+    public boolean isDone() {
         return state == State.DONE;
     }
 
     /** Advances as far as possible, and returns whether there was progress. */
-    boolean work(final long nowNs) {
+    @Override
+    public boolean work(final long nowNs) {
         boolean hasProgress = tenure != null && tenure.work(nowNs);
         while (state == State.HELD || System.nanoTime() - resumeNs >= 0) {
             final State before = state;
@@ -256,7 +261,8 @@ final class LeaseCycle {
         return State.DONE;
     }
 
-    void onClientGone(final String reason) {
+    @Override
+    public void onClientGone(final String reason) {
         returnQueuePermit();
         if (tenure != null) {
             tenure.lose(reason, null);

@@ -2,28 +2,29 @@ package io.fencegate.client.connection.engine;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /**
  * The queue of one connection's threads for one name. Guarded by the loop's mutex.
  *
  * <p>All threads share a clientId, and the sequencer returns a holder its own grant. So the slot runs one
- * {@link LeaseCycle} at a time, to its end: that gives every tenure a new token.
+ * {@link LockCycle} at a time, to its end: that gives every tenure a new token.
  */
 final class LockSlot implements Task {
     private final Deque<Waiter> waiters = new ArrayDeque<>();
     private final ClientLoop loop;
     private final String name;
-    private final Semaphore queuePermits;
+    private final Function<Waiter, LockCycle> cycles;
     private final Runnable onDone;
-    private LeaseCycle cycle;
+    private LockCycle cycle;
     private Tenure tenure;
     private boolean isDone;
 
-    LockSlot(final ClientLoop loop, final String name, final Semaphore queuePermits, final Runnable onDone) {
+    LockSlot(
+            final ClientLoop loop, final String name, final Function<Waiter, LockCycle> cycles, final Runnable onDone) {
         this.loop = loop;
         this.name = name;
-        this.queuePermits = queuePermits;
+        this.cycles = cycles;
         this.onDone = onDone;
     }
 
@@ -79,7 +80,7 @@ final class LockSlot implements Task {
             isDone = true;
             onDone.run();
         } else if (!isOwned()) {
-            cycle = new LeaseCycle(loop, name, next, queuePermits);
+            cycle = cycles.apply(next);
             hasProgress |= cycle.work(nowNs);
         }
         return hasProgress;

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine;
 
+import io.fencegate.client.external.LockService;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,9 +21,21 @@ public final class LockTable {
     private final Map<String, LockSlot> slots = new HashMap<>();
     private final Semaphore queuePermits = new Semaphore(QUEUED_MAX);
     private final ClientLoop loop;
+    private final LockService service;
 
     public LockTable(final ClientLoop loop) {
+        this(loop, null);
+    }
+
+    /**
+     * Creates a table whose locks may come from a lock service.
+     *
+     * @param loop of the connection
+     * @param service that grants the locks, or null for the sequencer
+     */
+    public LockTable(final ClientLoop loop, final LockService service) {
         this.loop = loop;
+        this.service = service;
     }
 
     public Tenure acquireUninterruptibly(final String name, final Duration ttl) {
@@ -81,9 +94,15 @@ public final class LockTable {
     }
 
     private LockSlot newSlot(final String name) {
-        final LockSlot slot = new LockSlot(loop, name, queuePermits, () -> slots.remove(name));
+        final LockSlot slot = new LockSlot(loop, name, waiter -> newCycle(name, waiter), () -> slots.remove(name));
         loop.add(slot);
         return slot;
+    }
+
+    private LockCycle newCycle(final String name, final Waiter waiter) {
+        return service == null
+                ? new LeaseCycle(loop, name, waiter, queuePermits)
+                : new ExternalCycle(loop, service, name, waiter);
     }
 
     private void updateIfWaiting(final String name, final Waiter waiter, final BiConsumer<LockSlot, Waiter> change) {

@@ -9,6 +9,8 @@ import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -19,21 +21,23 @@ public final class Queries {
     private final ClientLoop loop;
 
     /** A gateway session carries one read at a time. */
-    private final Lane<LastRecord> reads = new Lane<>("gateway", (client, name) -> new PendingRead(client, name)::poll);
+
+    /** By partition, so that reads do not queue behind one that is down. Guarded by the loop's mutex. */
+    private final Map<Integer, Lane<LastRecord>> reads = new HashMap<>();
 
     private final Lane<LeaseState> descriptions =
             new Lane<>("sequencer", (client, name) -> client.offerDescribe(name)::state);
 
     public Queries(final ClientLoop loop) {
         this.loop = loop;
-        loop.add(reads);
+
         loop.add(descriptions);
     }
 
     public Optional<LastRecord> read(final String name) {
         loop.checkGateway();
         try {
-            return Optional.of(reads.ask(name));
+            return Optional.of(readsOf(name).ask(name));
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
                 return Optional.empty();
@@ -47,6 +51,18 @@ public final class Queries {
     }
 
     /** A caller that waits for a response. */
+    private Lane<LastRecord> readsOf(final String resource) {
+        return loop.locked(() -> {
+            loop.checkOpen();
+            return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
+                final Lane<LastRecord> lane =
+                        new Lane<>("gateway", (client, name) -> new PendingRead(client, name)::poll);
+                loop.add(lane);
+                return lane;
+            });
+        });
+    }
+
     private record Query<T>(String name, long createdNs, CompletableFuture<T> result) {}
 
     /** Runs the queries to one server in order. A started query yields null until it has its response. */

@@ -22,7 +22,7 @@ public final class Tenure {
     private final ClientLoop loop;
     private final Grant grant;
     private final Thread owner;
-    private final LeaseKeeper keeper;
+    private final Renewal keeper;
     private final WritePipeline writes;
     private volatile int holdCount;
     private boolean isRenewalOverdue;
@@ -36,7 +36,16 @@ public final class Tenure {
         this.owner = owner;
         this.isRenewalOverdue =
                 System.nanoTime() - lease.firstSentNs() > TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()) / 2;
-        this.keeper = loop.client().keep(lease, new Renewals());
+        this.keeper = new LeaseRenewal(loop.client().keep(lease, new Renewals()));
+        this.writes =
+                loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;
+    }
+
+    Tenure(final ClientLoop loop, final Grant grant, final Renewal keeper, final Thread owner) {
+        this.loop = loop;
+        this.grant = grant;
+        this.owner = owner;
+        this.keeper = keeper;
         this.writes =
                 loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;
     }
@@ -150,7 +159,7 @@ public final class Tenure {
         if (holdCount > 0 && lossReason == null) {
             lossReason = reason;
             lossCause = cause;
-            keeper.close();
+            keeper.stop();
             lossListeners.forEach(this::notifyLost);
             lossListeners.clear();
             ended.complete(null);
@@ -161,7 +170,7 @@ public final class Tenure {
         if (!isDisposed) {
             isDisposed = true;
             ended.complete(null);
-            keeper.close();
+            keeper.stop();
             if (writes != null) {
                 writes.close();
             }
@@ -173,7 +182,7 @@ public final class Tenure {
     }
 
     private void onUnconfirmed() {
-        lose("the sequencer confirmed no renewal within the TTL", null);
+        lose(keeper.lossReason(), null);
     }
 
     private void notifyLost(final Consumer<? super LockLostException> listener) {
@@ -205,6 +214,28 @@ public final class Tenure {
         @Override
         public void onLost(final LeaseLoss loss) {
             lose("its lease expired or was revoked", new LeaseLostException(loss));
+        }
+    }
+
+    private record LeaseRenewal(LeaseKeeper keeper) implements Renewal {
+        @Override
+        public boolean isKeeping() {
+            return keeper.isKeeping();
+        }
+
+        @Override
+        public boolean isConfirmed() {
+            return keeper.isConfirmed();
+        }
+
+        @Override
+        public String lossReason() {
+            return "the sequencer confirmed no renewal within the TTL";
+        }
+
+        @Override
+        public void stop() {
+            keeper.close();
         }
     }
 }

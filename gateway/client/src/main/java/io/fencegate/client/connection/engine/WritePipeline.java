@@ -9,6 +9,7 @@ import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.session.writer.Deletion;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;
@@ -59,12 +60,17 @@ public final class WritePipeline {
     }
 
     public Receipt write(final byte[] payload) {
-        return loop.drive(offer(payload, null).result(), this::poll);
+        return loop.drive(offer(bufferOf(payload), null).result(), this::poll);
+    }
+
+    /** {@return the receipt of a deletion, after waiting for it} */
+    public Receipt delete() {
+        return loop.drive(offer(Deletion.PAYLOAD, null).result(), this::poll);
     }
 
     public CompletableFuture<Receipt> writeAsync(final byte[] payload) {
         final CompletableFuture<Receipt> future = new CompletableFuture<>();
-        offer(payload, future);
+        offer(bufferOf(payload), future);
         loop.wake();
         return future;
     }
@@ -107,8 +113,11 @@ public final class WritePipeline {
         }
     }
 
-    private Write offer(final byte[] payload, final CompletableFuture<Receipt> future) {
-        final DirectBuffer buffer = new UnsafeBuffer(Objects.requireNonNull(payload, "payload"));
+    private static DirectBuffer bufferOf(final byte[] payload) {
+        return new UnsafeBuffer(Objects.requireNonNull(payload, "payload"));
+    }
+
+    private Write offer(final DirectBuffer buffer, final CompletableFuture<Receipt> future) {
         final long beganNs = System.nanoTime();
         while (true) {
             final Write write = loop.locked(() -> tryOffer(buffer, future));

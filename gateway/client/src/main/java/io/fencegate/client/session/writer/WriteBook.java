@@ -32,7 +32,10 @@ final class WriteBook {
         if (!window.add(sequenceNext, buffer, offset, length)) {
             return OfferCode.BACK_PRESSURED;
         }
-        window.crcOfNewest(payloadCrc.compute(window.payloads(), window.placeOfNewest(), length));
+        window.crcOfNewest(
+                buffer == Deletion.PAYLOAD
+                        ? PayloadCrc.DELETION
+                        : payloadCrc.compute(window.payloads(), window.placeOfNewest(), length));
         return sequenceNext++;
     }
 

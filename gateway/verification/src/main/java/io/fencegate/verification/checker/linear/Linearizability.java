@@ -30,7 +30,7 @@ public final class Linearizability implements Checker {
     /** Nodes of a search before it gives up. */
     public static final int NODES_MAX = 1 << 20;
 
-    private record Ended(Event end, int index) {}
+    private record Ended(Event end, int index, long reclaimed) {}
 
     private final Map<Call, Ended> calls = new LinkedHashMap<>();
     private final List<Event> events = new ArrayList<>();
@@ -39,6 +39,7 @@ public final class Linearizability implements Checker {
     private final Scene scene;
     private boolean isExcused;
     private boolean forgets;
+    private long reclaimed;
 
     private Linearizability(final String resource, final Scene scene) {
         this.resource = resource;
@@ -73,7 +74,7 @@ public final class Linearizability implements Checker {
     @Override
     public void onEnded(final Call call, final Event end, final long index) {
         if (isOurs(call)) {
-            calls.put(call, new Ended(end, Math.toIntExact(index)));
+            calls.put(call, new Ended(end, Math.toIntExact(index), reclaimed));
             places.put(Math.toIntExact(index), events.size());
             events.add(end);
         }
@@ -83,6 +84,9 @@ public final class Linearizability implements Checker {
     public void onObserved(final Event event, final long index) {
         isExcused |= scene.mayLoseWrites(event);
         forgets |= scene.isPowerLoss(event);
+        if (event.kind() == EventKind.FENCE_RECLAIMED) {
+            reclaimed = Math.max(reclaimed, event.token());
+        }
     }
 
     private boolean isOurs(final Call call) {
@@ -136,7 +140,7 @@ public final class Linearizability implements Checker {
             if (begin <= untilIndex) {
                 final boolean isOver = ended != null && ended.index <= untilIndex && Operation.isAnswer(ended.end);
                 if (isOver) {
-                    operations.add(Operation.answered(call.called(), ended.end, begin, ended.index));
+                    operations.add(Operation.answered(call.called(), ended.end, begin, ended.index, ended.reclaimed));
                 }
                 if (!isOver || isServedAgain(operations.get(operations.size() - 1))) {
                     operations.add(Operation.ghost(call.called(), begin));

@@ -15,8 +15,9 @@ import io.fencegate.verification.history.Words;
  * @param end what the caller was told; null if nothing, so that its effect may come at any time or never
  * @param begin when, as a number in the history
  * @param until when the answer was there; {@link Integer#MAX_VALUE} if there is none
+ * @param reclaimed the highest token that was reclaimed before its end, from any resource
  */
-record Operation(Event called, Event end, int begin, int until) {
+record Operation(Event called, Event end, int begin, int until, long reclaimed) {
     /** It may still do something. */
     static final byte BEGUN = 0;
 
@@ -27,13 +28,14 @@ record Operation(Event called, Event end, int begin, int until) {
     static final byte ANSWERED = 2;
 
     /** A call that is over. */
-    static Operation answered(final Event called, final Event end, final int begin, final int until) {
-        return new Operation(called, end, begin, until);
+    static Operation answered(
+            final Event called, final Event end, final int begin, final int until, final long reclaimed) {
+        return new Operation(called, end, begin, until, reclaimed);
     }
 
     /** A call of which only the effect may be seen, at any time or never. */
     static Operation ghost(final Event called, final int begin) {
-        return new Operation(called, null, begin, Integer.MAX_VALUE);
+        return new Operation(called, null, begin, Integer.MAX_VALUE, 0);
     }
 
     /** Whether the caller was told something that is true of the resource. @param end of a call @return true if so */
@@ -81,7 +83,13 @@ record Operation(Event called, Event end, int begin, int until) {
     private boolean mayRefuse(final ResourceState state, final boolean forgets) {
         return forgets
                 || !end.says(Verdict.STALE_TOKEN)
-                || state.fence() > called.token() && state.fence() >= end.fence();
+                || state.fence() > called.token() && state.fence() >= end.fence()
+                || mayBeAbsent(state) && called.token() <= reclaimed;
+    }
+
+    /** Whether the fence table may lack the resource, which then needs a token above all reclaimed ones. */
+    private boolean mayBeAbsent(final ResourceState state) {
+        return state.last().token() == 0 && state.fence() <= reclaimed;
     }
 
     private boolean mayRead(final ResourceState state) {
@@ -91,7 +99,7 @@ record Operation(Event called, Event end, int begin, int until) {
         if (end.says(Verdict.NO_RECORD)) {
             return state.fence() != 0 && state.last().token() == 0;
         }
-        return !end.says(Verdict.UNKNOWN_RESOURCE) || state.fence() == 0;
+        return !end.says(Verdict.UNKNOWN_RESOURCE) || mayBeAbsent(state);
     }
 
     /** Whether anybody can tell that it was called at all. @return false for a read without an answer */

@@ -13,6 +13,7 @@ import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.Fault;
 import io.fencegate.verification.history.Words;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -32,12 +33,14 @@ public final class Liveness implements Checker {
 
     private final Map<String, Set<Call>> open = new HashMap<>();
     private final Map<String, Long> newest = new HashMap<>();
+    private final Set<String> written = new HashSet<>();
     private final Scene scene;
     private final long boundNs;
     private final Findings findings;
     private boolean isStaleWrong;
     private long healedNs = NEVER;
     private long nowNs;
+    private long reclaimed;
 
     /** Begins. @param scene of the history @param boundNs within which @param findings that are added to */
     public Liveness(final Scene scene, final long boundNs, final Findings findings) {
@@ -53,6 +56,8 @@ public final class Liveness implements Checker {
         switch (event.kind()) {
             case HEALED -> healedNs = event.atNs();
             case FAULT -> onFault(event);
+            case FENCE_RECLAIMED -> reclaimed = Math.max(reclaimed, event.token());
+            case APPENDED -> written.add(event.resource());
             case CRASHED -> open.remove(event.actor());
             case ISSUED -> newest.merge(event.resource(), event.token(), Math::max);
             default -> {
@@ -66,6 +71,9 @@ public final class Liveness implements Checker {
             healedNs = NEVER;
         }
         isStaleWrong &= !scene.isDirectoryLoss(event);
+        if (scene.isPowerLoss(event) || scene.isDirectoryLoss(event)) {
+            written.clear();
+        }
     }
 
     @Override
@@ -83,6 +91,7 @@ public final class Liveness implements Checker {
         if (end.says(LeaseVerdict.GRANTED) || end.says(LeaseVerdict.REVOKED)) {
             newest.merge(call.called().resource(), end.token(), Math::max);
         }
+
         final Set<Call> calls = open.get(end.actor());
         if (calls != null && calls.remove(call) && healedNs != NEVER && isOwed(call)) {
             judge(call, end);
@@ -109,7 +118,10 @@ public final class Liveness implements Checker {
             findings.check(property, false, () -> late(call), call.called(), end);
         } else if (property == Property.L1 ? !end.word().equals(Words.UNANSWERED) : isSuccess(end)) {
             findings.checked(property);
-        } else if (property == Property.L2 && end.says(Verdict.STALE_TOKEN) && isStaleWrong) {
+        } else if (property == Property.L2
+                && end.says(Verdict.STALE_TOKEN)
+                && isStaleWrong
+                && !isBelowReclaimed(call)) {
             findings.check(
                     property,
                     false,
@@ -119,6 +131,12 @@ public final class Liveness implements Checker {
                     call.called(),
                     end);
         }
+    }
+
+    /** A resource without a record may be absent from the fence table, and then needs a token above all reclaimed ones. */
+    private boolean isBelowReclaimed(final Call call) {
+        return call.called().token() <= reclaimed
+                && !written.contains(call.called().resource());
     }
 
     private String late(final Call call) {

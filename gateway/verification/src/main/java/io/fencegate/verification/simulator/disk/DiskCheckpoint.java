@@ -13,7 +13,8 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources) {
     static final DiskCheckpoint NONE = new DiskCheckpoint(Checkpoint.NONE, List.of());
 
     /** A resource; the fields of its last record are kept as they are told. */
-    record Resource(String name, long[] fence, boolean isJournaled, long[] last, int[] crcs) {}
+    record Resource(
+            String name, long[] fence, boolean isJournaled, boolean isReclaimJournaled, long[] last, int[] crcs) {}
 
     static DiskCheckpoint of(final Checkpoint checkpoint, final FenceLedger ledger) {
         final List<Resource> resources = new ArrayList<>();
@@ -22,8 +23,9 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources) {
             ledger.read(handle, state);
             resources.add(new Resource(
                     state.nameText(),
-                    new long[] {state.token(), state.clientId(), state.seal()},
+                    new long[] {state.token(), state.clientId(), state.seal(), state.reclaimedToken()},
                     state.isJournaled(),
+                    state.isReclaimJournaled(),
                     new long[] {
                         state.lastToken(),
                         state.lastSequence(),
@@ -43,6 +45,7 @@ record DiskCheckpoint(Checkpoint checkpoint, List<Resource> resources) {
         final long[] last = resource.last;
         state.named(handle, new UnsafeBuffer(name), 0, name.length)
                 .fence(fence[0], fence[1], fence[2], resource.isJournaled)
+                .reclaimed(fence[3], resource.isReclaimJournaled)
                 .last(last[0], last[1], resource.crcs[0], resource.crcs[1])
                 .lastRecord(last[2], last[3], last[4]);
     }

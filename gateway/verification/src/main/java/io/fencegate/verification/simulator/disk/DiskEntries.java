@@ -67,6 +67,11 @@ final class DiskEntries implements EntrySource {
                 view.defect(found, "torn");
                 return true;
             }
+            if (entry.isReclaim()) {
+                view.found(found, offset, disk.offsetOf(index), entry.syncedOffset)
+                        .reclaim(entry.handle, entry.token);
+                return true;
+            }
             final byte[] name = entry.name.getBytes(StandardCharsets.UTF_8);
             view.found(found, offset, disk.offsetOf(index), entry.syncedOffset)
                     .fence(

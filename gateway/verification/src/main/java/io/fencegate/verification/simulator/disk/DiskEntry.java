@@ -2,6 +2,9 @@ package io.fencegate.verification.simulator.disk;
 
 /** One entry of the fence log: a fence. Damage is done to it in place. One thread. */
 final class DiskEntry {
+    /** In place of the name of a reclaimed fence. */
+    static final String RECLAIM = "";
+
     final int handle;
     final String name;
     final long token;
@@ -34,6 +37,10 @@ final class DiskEntry {
         this.clientId = clientId;
         this.seal = seal;
         this.syncedOffset = syncedOffset;
+    }
+
+    boolean isReclaim() {
+        return name.equals(RECLAIM);
     }
 
     DiskEntry copy() {

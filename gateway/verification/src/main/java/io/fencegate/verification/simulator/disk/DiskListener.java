@@ -19,4 +19,9 @@ public interface DiskListener {
 
     /** The journal is on disk up to here. */
     void onSynced(long position);
+
+    /** A fence was reclaimed. */
+    default void onFenceReclaimed(final long token) {
+        // Only a history needs it.
+    }
 }

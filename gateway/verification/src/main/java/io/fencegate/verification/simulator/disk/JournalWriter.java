@@ -136,6 +136,11 @@ public final class JournalWriter implements Recorder, SyncProgress {
         }
 
         @Override
+        public void appendReclaim(final int handle, final long token) {
+            appendReclaimed(handle, token);
+        }
+
+        @Override
         public void syncGeneration() {
             step();
             recordsSynced(position);
@@ -151,6 +156,14 @@ public final class JournalWriter implements Recorder, SyncProgress {
         records.add(record.sealed());
         position = record.position;
         crc = record.crc;
+    }
+
+    private void appendReclaimed(final int handle, final long token) {
+        final DiskRecord record = next(RecordView.Kind.FENCE_RECLAIMED);
+        record.handle = handle;
+        record.token = token;
+        append(record);
+        listener.onFenceReclaimed(token);
     }
 
     private void appendFence(
@@ -228,6 +241,13 @@ public final class JournalWriter implements Recorder, SyncProgress {
 
     /** Asked by the line only where the holder of the fence opens again. */
     @Override
+    public void reclaim(final int handle, final long token) {
+        appendReclaimed(handle, token);
+        step();
+        disk.entries.add(new DiskEntry(handle, DiskEntry.RECLAIM, token, 0, 0, syncedOffset));
+    }
+
+    @Override
     public long fenceOffsetAppended() {
         listener.onOpenTaken();
         return disk.endOffset();
@@ -301,7 +321,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
             step();
             // What the checkpoint tells is on disk, also where the fence log was not synced yet.
             for (int i = 0; disk.fileOf(i) < fenceLog; i++) {
-                if (disk.offsetOf(i) >= syncedOffset) {
+                if (disk.offsetOf(i) >= syncedOffset && !disk.entries.get(i).isReclaim()) {
                     listener.onFenceSynced(disk.entries.get(i).name, disk.entries.get(i).token);
                 }
             }
@@ -332,7 +352,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
             disk.entriesSynced(offset);
             for (int i = 0; disk.offsetOf(i) < offset; i++) {
                 final DiskEntry entry = disk.entries.get(i);
-                if (disk.offsetOf(i) >= syncedOffset) {
+                if (disk.offsetOf(i) >= syncedOffset && !entry.isReclaim()) {
                     listener.onFenceSynced(entry.name, entry.token);
                 }
             }

@@ -20,7 +20,6 @@ import io.fencegate.verification.simulator.world.Agenda;
 import io.fencegate.verification.simulator.world.Chance;
 import io.fencegate.verification.simulator.world.FaultKind;
 import io.fencegate.verification.simulator.world.FaultTally;
-import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -42,7 +41,7 @@ public final class SimulatedGateway extends Actor {
     private final FaultTally tally;
     private final History history;
     private final FrontEnd frontEnd;
-    private final List<String> names = new ArrayList<>();
+
     private SimulatedDisk disk;
     private SimulatedDisk backup;
     private long fenceHighest;
@@ -132,7 +131,7 @@ public final class SimulatedGateway extends Actor {
     @Override
     protected void onStart() {
         fences = new OffHeapFenceTable(settings.resourcesMax(), NAME_BYTES_MAX, settings.payloadLengthMax(), 1);
-        names.clear();
+
         frontEnd.start(clockNs());
         isServing = false;
         isSyncing = false;
@@ -157,9 +156,7 @@ public final class SimulatedGateway extends Actor {
             die();
             return;
         }
-        for (int handle = 0; handle < fences.size(); handle++) {
-            names.add(nameOf(handle));
-        }
+
         sealer = Sealer.of(settings.keys().read());
         final LawParts parts =
                 new LawParts(fences, sealer, journal, journal, settings.disk().isSyncedFirst());
@@ -256,7 +253,7 @@ public final class SimulatedGateway extends Actor {
         @Override
         public void onOpened(final Answer answer) {
             history.add(event(EventKind.OPEN_ANSWERED)
-                    .resource(names.get(answer.handle()))
+                    .resource(nameOf(answer.handle()))
                     .clientId(answer.clientId())
                     .token(answer.token())
                     .sequence(answer.sequenceLast()));
@@ -278,14 +275,17 @@ public final class SimulatedGateway extends Actor {
                 final long generation,
                 final long position) {
             fenceHighest = Math.max(fenceHighest, token);
-            while (names.size() < fences.size()) {
-                names.add(nameOf(names.size()));
-            }
+
             history.add(event(EventKind.FENCE_RAISED)
                     .resource(resource)
                     .token(token)
                     .clientId(clientId)
                     .record(generation, position));
+        }
+
+        @Override
+        public void onFenceReclaimed(final long token) {
+            history.add(event(EventKind.FENCE_RECLAIMED).token(token));
         }
 
         @Override
@@ -311,7 +311,7 @@ public final class SimulatedGateway extends Actor {
                 final long generation,
                 final long position) {
             history.add(event(EventKind.APPENDED)
-                    .resource(names.get(handle))
+                    .resource(nameOf(handle))
                     .token(token)
                     .sequence(sequence)
                     .crc(crc)

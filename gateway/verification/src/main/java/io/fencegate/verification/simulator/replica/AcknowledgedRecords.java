@@ -7,7 +7,8 @@ import io.fencegate.verification.history.EventBuilder;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
 import io.fencegate.verification.simulator.world.Agenda;
-import java.util.function.IntFunction;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Writes a replicated gateway into the history as if it were one process. A record counts as appended when a leader
@@ -18,6 +19,7 @@ import java.util.function.IntFunction;
 final class AcknowledgedRecords {
     private static final String ACTOR = "gateway";
 
+    private final Map<Integer, String> names = new HashMap<>();
     private final Agenda agenda;
     private final History history;
     private long position = SimulatedJournal.START.position();
@@ -27,10 +29,10 @@ final class AcknowledgedRecords {
         this.history = history;
     }
 
-    void onAcknowledged(final SimulatedJournal journal, final long acknowledged, final IntFunction<String> names) {
+    void onAcknowledged(final SimulatedJournal journal, final long acknowledged) {
         final long last = Math.min(acknowledged, journal.position());
         if (last > position) {
-            journal.read(position, last, record -> onRecord(record, names));
+            journal.read(position, last, this::onRecord);
             position = last;
         }
     }
@@ -43,19 +45,24 @@ final class AcknowledgedRecords {
                 .sequence(answer.sequenceLast()));
     }
 
-    private void onRecord(final RecordView record, final IntFunction<String> names) {
+    private void onRecord(final RecordView record) {
         if (record.kind() == RecordView.Kind.FENCE_RAISED) {
-            history.add(event(EventKind.FENCE_RAISED, record, names).clientId(record.clientId()));
+            names.put(
+                    record.handle(),
+                    record.bytes().getStringWithoutLengthUtf8(0, record.bytes().capacity()));
+            history.add(event(EventKind.FENCE_RAISED, record).clientId(record.clientId()));
+        } else if (record.kind() == RecordView.Kind.FENCE_RECLAIMED) {
+            history.add(event(EventKind.FENCE_RECLAIMED, record));
         } else if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
-            history.add(event(EventKind.APPENDED, record, names)
+            history.add(event(EventKind.APPENDED, record)
                     .sequence(record.sequence())
                     .crc(record.payloadCrc()));
         }
     }
 
-    private EventBuilder event(final EventKind kind, final RecordView record, final IntFunction<String> names) {
+    private EventBuilder event(final EventKind kind, final RecordView record) {
         return Event.at(agenda.nowNs(), ACTOR, kind)
-                .resource(names.apply(record.handle()))
+                .resource(names.get(record.handle()))
                 .token(record.token())
                 .record(record.generation(), record.position());
     }

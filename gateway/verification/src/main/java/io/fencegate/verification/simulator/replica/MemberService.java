@@ -1,6 +1,7 @@
 package io.fencegate.verification.simulator.replica;
 
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.replica.log.LeaderMemory;
@@ -98,7 +99,7 @@ final class MemberService implements AutoCloseable {
             leadership = newLeadership();
         }
         if (leadership != null && leadership.onConfirmed(quorum.confirmedPosition()) > 0) {
-            context.acknowledged().onAcknowledged(disk.journal(), leadership.acknowledgedPosition(), this::nameOf);
+            context.acknowledged().onAcknowledged(disk.journal(), leadership.acknowledgedPosition());
             if (!isServing && leadership.acknowledgedBarrier() > 0) {
                 isServing = true;
                 frontEnd.serve(leadership.rules(), nowNs);
@@ -161,8 +162,7 @@ final class MemberService implements AutoCloseable {
         return new Leadership(
                 state,
                 memory,
-                sealer,
-                context.gateway().sessions(),
+                new Leadership.Settings(sealer, context.gateway().sessions(), GatewayScope.DEFAULT),
                 frontEnd.responses(),
                 frontEnd.verdicts(),
                 this::isLowOnSpace);

@@ -1,0 +1,2 @@
+/** The commands of the fenced file store. */
+package io.fencegate.app.file;

@@ -1,0 +1,161 @@
+package io.fencegate.app.launch;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.journal.Floor;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * The gateways that {@code up} runs: one for each partition, single or replicated. With several, each partition has a data
+ * directory of its own.
+ *
+ * <p>The main thread.
+ */
+public final class LocalGateways {
+    private static final String HOST = "localhost";
+    private static final String ORIGIN = "--partitions";
+
+    /** Settings whose one value cannot serve several gateways. */
+    private static final List<Setting<?>> OF_ONE_GATEWAY = List.of(
+            Settings.JOURNAL_DIRECTORY,
+            Settings.GATEWAY_UDP_REQUESTS,
+            Settings.GATEWAY_MEMBERS,
+            Settings.GATEWAY_PARTITION,
+            Settings.THREADS_CORES,
+            Settings.DRIVER_CORES);
+
+    private final List<Planned> planned = new ArrayList<>();
+    private final Path directory;
+    private final Terminal terminal;
+
+    /** A checked gateway; {@code members} is null for a single one. */
+    private record Planned(Configuration configuration, Path directory, GatewayMembers members, Floor floor) {}
+
+    /**
+     * Checks the settings and the directory. Call it before the sequencer starts. Starts nothing.
+     *
+     * @param configuration of the system
+     * @param directory its data directory
+     * @param floor from the operator, for every partition
+     * @param terminal for notices
+     */
+    public LocalGateways(
+            final Configuration configuration, final Path directory, final Floor floor, final Terminal terminal) {
+        this.directory = directory;
+        this.terminal = terminal;
+        final int count = configuration.get(Settings.GATEWAY_PARTITIONS);
+        PartitionDirectories.requireCount(configuration, directory, count);
+        if (count == 1) {
+            planned.add(plan(configuration, directory, floor));
+            return;
+        }
+        requireNoSettingOfOne(configuration);
+        final boolean isNew =
+                !StateDirectory.hadJournal(directory) && Files.notExists(StateDirectory.sequencer(directory));
+        PartitionDirectories.mark(directory, count);
+        for (int index = 0; index < count; index++) {
+            final Path own = PartitionDirectories.of(directory, index);
+            // Each partition is checked as a system of its own, which would take a lost directory for a new one.
+            if (!isNew && Files.notExists(own) && !floor.isTold()) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        "a partition's directory is missing, and with it its fences: dir=" + own
+                                + "; restore it, or start once with --floor TOKEN, using a token above all earlier ones");
+            }
+            planned.add(plan(configurationOf(configuration, new Partition(index, count)), own, floor));
+        }
+    }
+
+    /**
+     * Starts the gateways.
+     *
+     * @param aeronDirectory of the system's media driver
+     * @param keys of the seals, unless tokens are external
+     * @param assembly closes them
+     * @return the channel for clients
+     */
+    public String launch(final String aeronDirectory, final Optional<SealKeyFile> keys, final Assembly assembly) {
+        final StringJoiner channels = new StringJoiner(";");
+        for (final Planned gateway : planned) {
+            if (gateway.members() == null) {
+                channels.add(launchSingle(gateway, aeronDirectory, keys, assembly));
+            } else {
+                channels.add(gateway.members().launch(keys, gateway.floor(), assembly));
+                GatewayDirectory.mark(gateway.directory(), gateway.members().count());
+            }
+            StateDirectory.markJournal(gateway.directory());
+        }
+        StateDirectory.markJournal(directory);
+        return channels.toString();
+    }
+
+    /** A media driver serves one gateway, so a partition gets its own and is reached over UDP. */
+    private String launchSingle(
+            final Planned gateway,
+            final String sharedDriver,
+            final Optional<SealKeyFile> keys,
+            final Assembly assembly) {
+        final Configuration configuration = gateway.configuration();
+        final boolean isOnly = planned.size() == 1;
+        final String driver = isOnly
+                ? sharedDriver
+                : Drivers.launch(configuration, gateway.directory(), assembly).aeronDirectoryName();
+        Gateways.announce(
+                Gateways.launch(configuration, gateway.directory(), driver, keys, gateway.floor(), terminal, assembly),
+                configuration,
+                keys.isPresent(),
+                terminal);
+        return isOnly
+                ? Gateways.CHANNEL
+                : "aeron:udp?endpoint=" + configuration.text(Settings.GATEWAY_UDP_REQUESTS) + "|control="
+                        + configuration.text(Settings.GATEWAY_UDP_ANSWERS);
+    }
+
+    private Planned plan(final Configuration configuration, final Path own, final Floor floor) {
+        if (Settings.isReplicated(configuration)) {
+            final GatewayMembers members = GatewayMembers.all(configuration, own, terminal);
+            return new Planned(configuration, own, members, GatewayDirectory.floorOf(own, floor));
+        }
+        GatewayDirectory.requireSingle(own);
+        return new Planned(configuration, own, null, Gateways.floorOf(configuration, own, floor));
+    }
+
+    private static Configuration configurationOf(final Configuration system, final Partition partition) {
+        final Map<Setting<?>, String> values = new HashMap<>();
+        values.put(Settings.GATEWAY_PARTITION, partition.toString());
+        if (!Settings.isReplicated(system)) {
+            final int port = PortFinder.inARow(HOST, 2);
+            values.put(Settings.GATEWAY_UDP_REQUESTS, HOST + ":" + port);
+            values.put(Settings.GATEWAY_UDP_ANSWERS, HOST + ":" + (port + 1));
+        }
+        if (partition.index() > 0) {
+            // The first one has compiled the code for all.
+            values.put(Settings.GATEWAY_WARM_UP, "0");
+        }
+        return system.with(values, ORIGIN);
+    }
+
+    private static void requireNoSettingOfOne(final Configuration configuration) {
+        for (final Setting<?> setting : OF_ONE_GATEWAY) {
+            if (!configuration.text(setting).equals(setting.fallback())) {
+                throw new CommandException(
+                        ExitCode.USAGE,
+                        setting.name() + " (" + configuration.origin(setting)
+                                + ") applies to one gateway, but up runs several partitions; remove it, or run each partition with: fencegate gateway");
+            }
+        }
+    }
+}

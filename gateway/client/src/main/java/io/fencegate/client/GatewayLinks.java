@@ -1,0 +1,80 @@
+package io.fencegate.client;
+
+import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.CallTimer;
+import io.fencegate.client.link.ClientThread;
+import io.fencegate.core.grant.Partition;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+
+/**
+ * A client's links to the gateways of all partitions. A name is routed once, when it is opened or read; a writer then keeps
+ * its link. Links share nothing that waits, so one partition's failure delays no other.
+ *
+ * <p>The client's thread.
+ */
+final class GatewayLinks implements AutoCloseable {
+    /** How often a blocking call polls the other partitions, whose sessions only need to stay alive. */
+    private static final long OTHERS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final GatewayLink[] links;
+    private long othersPolledNs = System.nanoTime();
+
+    /** {@code timers} creates the timer of a link's blocking calls, given what else those should poll. */
+    GatewayLinks(
+            final ClientConfig config,
+            final AeronLink aeron,
+            final ClientThread thread,
+            final Function<IntSupplier, CallTimer> timers) {
+        final List<String> channels = GatewayPlace.partitions(config.gatewayChannel());
+        links = new GatewayLink[channels.size()];
+        for (int index = 0; index < links.length; index++) {
+            final int own = index;
+            links[index] = new GatewayLink(
+                    config.withGateway(channels.get(index)), aeron, thread, timers.apply(() -> pollOthers(own)));
+        }
+    }
+
+    int indexOf(final String resource) {
+        return Partition.indexOf(resource, links.length);
+    }
+
+    GatewayLink of(final String resource) {
+        return links[indexOf(resource)];
+    }
+
+    int poll() {
+        int workCount = 0;
+        for (final GatewayLink link : links) {
+            workCount += link.poll();
+        }
+        return workCount;
+    }
+
+    private int pollOthers(final int own) {
+        if (links.length == 1 || System.nanoTime() - othersPolledNs < OTHERS_INTERVAL_NS) {
+            return 0;
+        }
+        othersPolledNs = System.nanoTime();
+        int workCount = 0;
+        for (int index = 0; index < links.length; index++) {
+            workCount += index == own ? 0 : links[index].poll();
+        }
+        return workCount;
+    }
+
+    String noLeader() {
+        return Arrays.stream(links).map(GatewayLink::noLeader).collect(Collectors.joining());
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(links);
+    }
+}

@@ -1,0 +1,61 @@
+package io.fencegate.storage;
+
+import io.fencegate.core.grant.Partition;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.storage.recovery.ScopeMismatchException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** Internal: the file that ties a gateway's data to its partition. Data without it is unpartitioned. Any thread. */
+public final class PartitionFile {
+    /** The file's name. It holds one line, {@code index/count}. */
+    public static final String NAME = "partition";
+
+    private PartitionFile() {}
+
+    /**
+     * Checks a directory against the gateway's partition, and records that in a directory that has no fences yet.
+     *
+     * @param directory which exists, and which the caller has locked
+     * @param partition of the gateway
+     * @param hasFences whether the data has ever had a fence
+     * @throws ScopeMismatchException if the data belongs to another partition
+     * @throws UncheckedIOException if the file cannot be read or written
+     */
+    public static void claim(final Path directory, final Partition partition, final boolean hasFences) {
+        final Path file = directory.resolve(NAME);
+        try {
+            final boolean exists = Files.exists(file);
+            final Partition stored = exists ? read(file) : Partition.WHOLE;
+            if (stored.equals(partition)) {
+                return;
+            }
+            if (exists || hasFences) {
+                throw ScopeMismatchException.of(stored, partition, directory.toString());
+            }
+            final Path draft = Files.writeString(JournalDirectory.fresh(file), partition + "\n");
+            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            JournalDirectory.sync(directory);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot use the partition file: file=" + file, e);
+        }
+    }
+
+    private static Partition read(final Path file) throws IOException {
+        try {
+            return Partition.parse(
+                    Files.readString(file, StandardCharsets.ISO_8859_1).strip());
+        } catch (final IllegalArgumentException damaged) {
+            throw new IOException("it is damaged: " + damaged.getMessage(), damaged);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.fencegate.storage.flow;
+
+import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.IssuerBinding;
+import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.FenceProof;
+import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.Sessions;
+
+/**
+ * Decides and journals opens: checks the issuer and the seal, makes room in a full table, and raises the fence.
+ *
+ * <p>The event loop's thread.
+ */
+final class OpenFlow {
+    private final FenceTable fences;
+    private final Sealer sealer;
+    private final Recorder recorder;
+    private final IssuerBinding issuer;
+    private final Reclaimer reclaimer;
+    private final FenceProof proof;
+    private final Refusals refusals;
+
+    OpenFlow(final LawParts parts, final Sessions sessions, final FenceProof proof, final Refusals refusals) {
+        this.proof = proof;
+        this.refusals = refusals;
+        fences = parts.fences();
+        sealer = parts.sealer();
+        recorder = parts.recorder();
+        issuer = new IssuerBinding(parts.scope().issuer(), fences);
+        reclaimer = new Reclaimer(parts, sessions);
+    }
+
+    boolean isWellFormed(final long token) {
+        return issuer.isWellFormed(token);
+    }
+
+    /** Decides an open whose name the session may use. It may reclaim fences, but raises none. */
+    Verdict decide(final OpenRequest open) {
+        final boolean isSealed = !issuer.isExternal()
+                && sealer.verifies(
+                        open.seal(),
+                        open.token(),
+                        open.clientId(),
+                        open.nameBuffer(),
+                        open.nameOffset(),
+                        open.nameLength());
+        // A seal that a key verifies is the sequencer's, even if it happens to look like a mark.
+        if (!(isSealed && sealer.hasKey()) && !issuer.allows(open.seal())) {
+            return Verdict.WRONG_ISSUER;
+        }
+        final boolean hasRoom = recorder.hasRoomForFence();
+        final Verdict verdict = fences.checkOpen(open, isSealed || issuer.isExternal(), hasRoom);
+        return verdict == Verdict.TABLE_FULL && hasRoom && issuer.isOrderedAcrossResources() ? makeRoom(open) : verdict;
+    }
+
+    private Verdict makeRoom(final OpenRequest open) {
+        Verdict verdict = Verdict.TABLE_FULL;
+        while (verdict == Verdict.TABLE_FULL && reclaimer.reclaimOne()) {
+            verdict = fences.checkOpen(open, true, true);
+        }
+        if (verdict == Verdict.OPENED && fences.isShortOfNameSpace()) {
+            // Free space builds up over several opens, and keeps compactions rare.
+            reclaimer.reclaimOne();
+            verdict = fences.checkOpen(open, true, true);
+        }
+        // The reclaims may have used the room that was counted for this request.
+        return verdict == Verdict.STALE_TOKEN || recorder.hasRoomForFence() ? verdict : Verdict.OVERLOADED;
+    }
+
+    /** Raises the fence if the token is higher. The response waits until that fence is durable. */
+    void accept(final Session session, final Answer answer, final long correlationId, final OpenRequest open) {
+        int handle = fences.find(open);
+        final long fenceOffset;
+        if (handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle)) {
+            handle = fences.raise(open);
+            issuer.onRaised(open.token(), open.seal());
+            recorder.appendFenceRaised(handle, open, session.identity());
+            fenceOffset = recorder.logFence(handle, open);
+        } else {
+            // The fence itself may still wait for its sync; none behind this offset is older.
+            fenceOffset = recorder.fenceOffsetAppended();
+        }
+        fences.suspend(handle, session.number());
+        answer.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);
+        answer.bind(fences);
+    }
+
+    /** Completes and journals a refusal. */
+    void refuse(final Session session, final Answer answer, final OpenRequest open) {
+        final Verdict verdict = answer.verdict();
+        if (!verdict.isAudited()) {
+            return;
+        }
+        final int handle = fences.find(open);
+        if (verdict == Verdict.WRONG_ISSUER) {
+            answer.fencedBy(issuer.tokenHighest(), 0, 0);
+        } else if (verdict != Verdict.BAD_SEAL) {
+            proof.tell(handle, open, answer);
+        }
+        refusals.onOpen(verdict, session, open, handle);
+    }
+
+    void onClose(final Session session, final int handle, final long token) {
+        if (fences.token(handle) == token && fences.owner(handle) == session.number()) {
+            fences.disown(handle, session.number());
+            reclaimer.onClosed(handle);
+        }
+    }
+}

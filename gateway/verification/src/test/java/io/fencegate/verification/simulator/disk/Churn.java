@@ -1,0 +1,244 @@
+package io.fencegate.verification.simulator.disk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.core.grant.PayloadCrc;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.AnswerKind;
+import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.verification.simulator.world.Chance;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * One simulation run in which many names pass through a tiny fence table. Sessions open, write, delete, read and close at
+ * random, with new and with old grants, while the gateway is killed at any step and loses power.
+ */
+final class Churn {
+    private static final int STEPS = 600;
+    private static final int SESSIONS = 3;
+
+    /** How often each notable thing has happened. */
+    final Map<String, Integer> seen = new TreeMap<>();
+
+    private final List<Ticket> tickets = new ArrayList<>();
+    private final Map<String, Long> tokensTold = new HashMap<>();
+    private final Set<List<Long>> acknowledged = new HashSet<>();
+    private final Set<String> surelyPresent = new HashSet<>();
+    private final Map<String, Integer> deletionsSent = new HashMap<>();
+    private final Map<Session, Client> clients = new HashMap<>();
+    private final List<Session> sessions = new ArrayList<>();
+    private final Chance chance;
+    private final SimulatedDisk disk;
+    private final int capacity;
+    private final int nameBytes;
+    private final boolean isSynced;
+    private ChurnGateway gateway;
+
+    private record Ticket(String name, long token) {}
+
+    /** A request that awaits its response, with what was known when it was sent. */
+    private record Pending(Ticket ticket, long tokenTold, boolean isDeletion, boolean wasPresent, int deletions) {}
+
+    /** A successful open. */
+    private record Writer(Ticket ticket, int handle, long[] sequence) {}
+
+    private record Client(Deque<Pending> pending, List<Writer> writers) {}
+
+    Churn(final long seed) {
+        chance = new Chance(seed * 0x9E37_79B9_7F4A_7C15L);
+        disk = new SimulatedDisk(seed);
+        capacity = (int) chance.between(1, 8);
+        nameBytes = chance.once(40) ? (int) chance.between(12, 40) : 1024;
+        isSynced = chance.once(60);
+    }
+
+    void run() {
+        restart();
+        for (int step = 0; step < STEPS; step++) {
+            try {
+                act();
+            } catch (final ProcessDiedException died) {
+                restart();
+            }
+        }
+        restart();
+        gateway.close();
+    }
+
+    private void restart() {
+        while (true) {
+            if (gateway != null) {
+                gateway.close();
+                losePower();
+            }
+            gateway = new ChurnGateway(disk, capacity, nameBytes, isSynced);
+            gateway.journal.dieAfter(chance.once(30) ? chance.below(8) : Integer.MAX_VALUE);
+            try {
+                gateway.start(this::onResponse);
+                break;
+            } catch (final ProcessDiedException died) {
+                see("start interrupted");
+            }
+        }
+        assertEquals(
+                gateway.fences.reclaimedToken(), ChurnGateway.audit(disk), "the records alone give the same minimum");
+        gateway.journal.dieAfter(chance.below(120));
+        clients.clear();
+        sessions.clear();
+        while (sessions.size() < SESSIONS) {
+            connect();
+        }
+    }
+
+    private void losePower() {
+        if (chance.once(70)) {
+            disk.losePower(chance);
+            if (!isSynced) {
+                acknowledged.clear();
+                surelyPresent.clear();
+            }
+        }
+    }
+
+    private void connect() {
+        final Session session = new Session(SessionLimits.DEFAULT, 0);
+        sessions.add(session);
+        clients.put(session, new Client(new ArrayDeque<>(), new ArrayList<>()));
+        gateway.rules.requests().onHello(session, 1, 1, 1);
+    }
+
+    private void act() {
+        final Session session = chance.pick(sessions);
+        final List<Writer> writers = clients.get(session).writers();
+        final int action = chance.below(100);
+        if (action < 25) {
+            open(session, tickets.isEmpty() || chance.once(70) ? newTicket() : chance.pick(tickets));
+        } else if (action < 40 && !writers.isEmpty()) {
+            write(session, chance.pick(writers), chance.once(70));
+        } else if (action < 55 && !writers.isEmpty()) {
+            final Writer writer = writers.remove(chance.below(writers.size()));
+            gateway.rules
+                    .requests()
+                    .onClose(session, writer.handle(), writer.ticket().token());
+        } else if (action < 62 && !tickets.isEmpty()) {
+            final Ticket ticket = chance.pick(tickets);
+            expect(session, ticket, false);
+            gateway.rules.requests().onRead(session, 0, request(ticket));
+        } else if (action < 64) {
+            gateway.rules.onEnd(session, SessionEnd.CLIENT_GONE);
+            sessions.remove(session);
+            connect();
+        } else if (action < 66) {
+            gateway.journal.checkpoint(chance.between(gateway.journal.syncedPosition(), gateway.journal.position()));
+        } else if (action < 80) {
+            gateway.journal.synced(gateway.journal.fenceOffset(), chance.between(0, 1) * gateway.journal.position());
+        } else {
+            session.answers()
+                    .release(
+                            session,
+                            gateway.rules.durablePosition(),
+                            gateway.rules.fenceOffsetSynced(),
+                            gateway.rules.outlet());
+        }
+    }
+
+    private Ticket newTicket() {
+        final int number = chance.below(20);
+        tickets.add(new Ticket("n".repeat(1 + number % 7) + number, tickets.size() + 1));
+        return tickets.get(tickets.size() - 1);
+    }
+
+    private void open(final Session session, final Ticket ticket) {
+        final long before = gateway.fences.reclaimedToken();
+        expect(session, ticket, false);
+        gateway.rules.requests().onOpen(session, 0, request(ticket));
+        if (gateway.fences.reclaimedToken() > before) {
+            see("reclaimed");
+        }
+    }
+
+    private void write(final Session session, final Writer writer, final boolean isDeletion) {
+        if (isDeletion) {
+            surelyPresent.remove(writer.ticket().name());
+            deletionsSent.merge(writer.ticket().name(), 1, Integer::sum);
+        }
+        expect(session, writer.ticket(), isDeletion);
+        gateway.rules
+                .requests()
+                .onWrite(
+                        session,
+                        new WriteRequest()
+                                .header(
+                                        writer.handle(),
+                                        writer.ticket().token(),
+                                        ++writer.sequence()[0],
+                                        isDeletion ? PayloadCrc.DELETION : 0)
+                                .payload(new UnsafeBuffer(new byte[0]), 0, 0));
+    }
+
+    private void expect(final Session session, final Ticket ticket, final boolean isDeletion) {
+        final String name = ticket.name();
+        clients.get(session)
+                .pending()
+                .add(new Pending(
+                        ticket,
+                        tokensTold.getOrDefault(name, 0L),
+                        isDeletion,
+                        surelyPresent.contains(name),
+                        deletionsSent.getOrDefault(name, 0)));
+    }
+
+    private static OpenRequest request(final Ticket ticket) {
+        final byte[] name = ticket.name().getBytes(StandardCharsets.UTF_8);
+        return new OpenRequest().name(new UnsafeBuffer(name), 0, name.length).grant(ticket.token(), 1, 0);
+    }
+
+    private Outlet.Result onResponse(final Session session, final Answer answer, final long durablePosition) {
+        if (answer.kind() == AnswerKind.WELCOME) {
+            return Outlet.Result.SENT;
+        }
+        final Pending request = clients.get(session).pending().remove();
+        final Ticket ticket = request.ticket();
+        final boolean isUndeleted = request.deletions() == deletionsSent.getOrDefault(ticket.name(), 0);
+        see(answer.kind() + " " + answer.verdict());
+        if (answer.verdict() == Verdict.OPENED || answer.verdict() == Verdict.ACCEPTED) {
+            assertTrue(ticket.token() >= request.tokenTold(), () -> "S3: " + request);
+            tokensTold.merge(ticket.name(), ticket.token(), Math::max);
+        }
+        if (answer.verdict() == Verdict.OPENED) {
+            clients.get(session).writers().add(new Writer(ticket, answer.handle(), new long[] {answer.sequenceLast()}));
+        } else if (answer.verdict() == Verdict.ACCEPTED) {
+            assertTrue(acknowledged.add(List.of(ticket.token(), answer.sequence())), () -> "S4: " + request);
+            if (!request.isDeletion() && isUndeleted) {
+                surelyPresent.add(ticket.name());
+            }
+        } else if (answer.kind() == AnswerKind.LAST_RECORD) {
+            assertEquals(ticket.name(), tickets.get((int) answer.token() - 1).name(), "a read finds its own resource");
+        } else if (answer.kind() == AnswerKind.REQUEST_REFUSED) {
+            assertFalse(request.wasPresent() && isUndeleted, () -> "S5: " + request);
+        }
+        return Outlet.Result.SENT;
+    }
+
+    private void see(final String event) {
+        seen.merge(event, 1, Integer::sum);
+    }
+}
