@@ -26,6 +26,8 @@
         <module>gateway/replica</module>
         <module>gateway/client</module>
         <module>gateway/testkit</module>
+        <module>gateway/zookeeper</module>
+        <module>gateway/etcd</module>
         <module>gateway/app</module>
         <module>benchmarks</module>
         <module>gateway/verification</module>
@@ -565,7 +567,7 @@
                                 <configuration>
                                     <compilerArgs combine.children="append">
                                         <arg>-Xdoclint:all/protected</arg>
-                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.lease,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit</arg>
+                                        <arg>-Xdoclint/package:io.fencegate.client,io.fencegate.client.connection,io.fencegate.client.error,io.fencegate.client.external,io.fencegate.client.file,io.fencegate.client.lease,io.fencegate.client.login,io.fencegate.client.replay,io.fencegate.core.grant,io.fencegate.journal,io.fencegate.sequencer,io.fencegate.storage,io.fencegate.testkit,io.fencegate.zookeeper,io.fencegate.etcd</arg>
                                     </compilerArgs>
                                 </configuration>
                             </execution>
@@ -604,6 +606,12 @@
                                 <include>io/fencegate/sequencer/*.java</include>
                                 <include>io/fencegate/storage/*.java</include>
                                 <include>io/fencegate/testkit/*.java</include>
+                                <include>io/fencegate/zookeeper/*.java</include>
+                                <include>io/fencegate/etcd/*.java</include>
+                                <include>io/fencegate/client/external/*.java</include>
+                                <include>io/fencegate/client/file/*.java</include>
+                                <include>io/fencegate/core/fence/GatewayScope.java</include>
+                                <include>io/fencegate/core/fence/IssuerRule.java</include>
                                 <include>io/fencegate/client/session/CallTimes.java</include>
                                 <include>io/fencegate/client/session/keys/KeyChange.java</include>
                                 <include>io/fencegate/client/session/keys/LiveKeys.java</include>

@@ -69,6 +69,32 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- Only for the checks of imports and cycles. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-zookeeper</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <!-- Only for the checks of imports and cycles. -->
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-etcd</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
         </dependency>

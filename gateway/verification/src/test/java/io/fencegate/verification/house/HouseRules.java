@@ -34,6 +34,8 @@ final class HouseRules {
             Map.entry("storage", Set.of("core", "journal", "codecs")),
             Map.entry("replica", Set.of("core", "journal", "codecs", "storage", "cluster")),
             Map.entry("client", Set.of("core.access", "core.grant", "core.login", "codecs")),
+            Map.entry("zookeeper", Set.of("core.grant", "client")),
+            Map.entry("etcd", Set.of("core.grant", "client")),
             Map.entry("testkit", Set.of("core", "codecs", "journal", "cluster", "sequencer", "storage", "client")),
             Map.entry(
                     "app",

@@ -1,0 +1,105 @@
+package io.fencegate.zookeeper;
+
+import io.fencegate.client.external.ExternalLock;
+import io.fencegate.client.external.IssuerRecord;
+import io.fencegate.client.external.LockNames;
+import io.fencegate.client.external.LockService;
+import io.fencegate.core.grant.Issuer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.utils.PathUtils;
+import org.apache.curator.utils.ZKPaths;
+import org.apache.zookeeper.KeeperException;
+
+/**
+ * Locks in ZooKeeper, whose token is the zxid that created the holder's lock node.
+ *
+ * <pre>{@code
+ * try (var gate = FencegateConnection.connect("fencegate://?gateway=gw", new ZooKeeperLocks(curator, "/fencegate"));
+ *         var held = gate.lock("orders").acquire()) {
+ *     held.write(bytes);
+ * }
+ * }</pre>
+ *
+ * <p>A lock is Curator's {@code InterProcessMutex} on {@code ROOT/locks/NAME}. It outlives a silent holder by the session
+ * timeout, so the lock's TTL is ignored. It counts as lost as soon as the connection to ZooKeeper is.
+ *
+ * <p>Thread-safe.
+ */
+public final class ZooKeeperLocks implements LockService {
+    private final CuratorFramework curator;
+    private final String root;
+
+    /**
+     * Creates the service, without contacting ZooKeeper.
+     *
+     * @param curator a started client, which the caller closes after the connection
+     * @param root the path below which the locks and the issuer's record are kept
+     * @throws IllegalArgumentException if the path is invalid
+     */
+    public ZooKeeperLocks(final CuratorFramework curator, final String root) {
+        this.curator = Objects.requireNonNull(curator, "curator");
+        this.root = PathUtils.validatePath(root);
+    }
+
+    /**
+     * Returns the issuer of this service's tokens. The first call for a root creates its record.
+     *
+     * @return the value for {@code tokens.issuer} and {@code --issuer}
+     * @throws IOException if ZooKeeper cannot be reached, or the record is malformed
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public Issuer issuer() throws IOException, InterruptedException {
+        return record().issuer();
+    }
+
+    @Override
+    public Optional<ExternalLock> acquire(final String name, final Duration ttl, final boolean mayWait)
+            throws IOException, InterruptedException {
+        while (true) {
+            final IssuerRecord record = record();
+            final ZooKeeperLock lock =
+                    new ZooKeeperLock(curator, ZKPaths.makePath(root, "locks", LockNames.encode(name)));
+            boolean isGranted = false;
+            try {
+                if (!lock.acquire(mayWait)) {
+                    return Optional.empty();
+                }
+                isGranted = lock.confirm(name, record) && record.equals(record());
+            } finally {
+                if (!isGranted) {
+                    lock.close();
+                }
+            }
+            if (isGranted) {
+                return Optional.of(lock);
+            }
+        }
+    }
+
+    private IssuerRecord record() throws IOException, InterruptedException {
+        final String path = ZKPaths.makePath(root, "issuer");
+        return IssuerRecord.parse(Issuer.Kind.ZOOKEEPER, CuratorCall.run(path, () -> readOrCreate(path)), path);
+    }
+
+    private byte[] readOrCreate(final String path) throws Exception {
+        while (true) {
+            try {
+                return curator.getData().forPath(path);
+            } catch (final KeeperException.NoNodeException missing) {
+                create(path);
+            }
+        }
+    }
+
+    private void create(final String path) throws Exception {
+        try {
+            curator.create().creatingParentsIfNeeded().forPath(path, IssuerRecord.random());
+        } catch (final KeeperException.NodeExistsException ignored) {
+            // Another client was first.
+        }
+    }
+}

@@ -1,0 +1,266 @@
+package io.fencegate.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.connection.FencedLock;
+import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.client.connection.HeldLock;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.error.WrongIssuerException;
+import io.fencegate.client.external.LockService;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
+import io.fencegate.testkit.EmbeddedFencegate;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What every lock service does behind {@code FencedLock}, against its real server and a real gateway. */
+@Timeout(120)
+public abstract class LockServiceContract {
+    /** Of locks, and of sessions. */
+    public static final Duration TTL = Duration.ofSeconds(4);
+
+    private final List<AutoCloseable> connections = new ArrayList<>();
+    private final String root = "/" + UUID.randomUUID();
+    private EmbeddedFencegate fencegate;
+
+    /** {@return the kind of the service} */
+    protected abstract Issuer.Kind kind();
+
+    /** {@return the server's address} */
+    protected abstract String address();
+
+    /** {@return a class whose {@code main} takes the address, the root and an Aeron directory, and runs a {@link PausedHolder}} */
+    protected abstract Class<?> holderMain();
+
+    /** Returns a service on a client of its own. */
+    protected abstract LockService newService(String rootPath);
+
+    /** Replaces the server with an empty one at another address. */
+    protected abstract void rebuildServer() throws Exception;
+
+    /** Sets a key, as an operator would. */
+    protected abstract void set(String key, String value) throws Exception;
+
+    /** Deletes the keys below a path, as an operator would. */
+    protected abstract void deleteBelow(String path) throws Exception;
+
+    /** Closes the clients of {@link #newService}. */
+    protected abstract void closeClients();
+
+    @BeforeEach
+    void startGateway() {
+        fencegate = EmbeddedFencegate.startExternal(kind());
+    }
+
+    @AfterEach
+    void stopGateway() {
+        CloseHelper.closeAll(this::disconnect, fencegate);
+    }
+
+    @Test
+    void aPausedHolderIsFenced() throws Exception {
+        final Process holder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                        "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        holderMain().getName(),
+                        address(),
+                        root,
+                        fencegate.clientConfig().aeronDirectoryName())
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader output = holder.inputReader()) {
+            final long pausedToken = Long.parseLong(nextReport(output));
+            signal(holder, "STOP");
+
+            try (HeldLock held = lock("orders").acquire()) {
+                assertTrue(held.token() > pausedToken);
+                assertEquals("before the pause", text(held));
+                held.write(bytes("successor"));
+                signal(holder, "CONT");
+                holder.getOutputStream().write('\n');
+                holder.getOutputStream().flush();
+
+                assertEquals("fenced by " + held.token(), nextReport(output));
+                assertEquals("successor", text(held));
+            }
+        } finally {
+            holder.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void aWaiterFencesNobodyUntilItHoldsTheLock() throws Exception {
+        final FencedLock other = lock("orders");
+        final CompletableFuture<Long> waiter;
+        final long first;
+        try (HeldLock held = lock("orders").acquire()) {
+            first = held.token();
+            assertFalse(other.tryLock());
+            assertFalse(other.tryLock(200, TimeUnit.MILLISECONDS));
+            waiter = CompletableFuture.supplyAsync(() -> {
+                other.lock();
+                try (HeldLock next = other.held()) {
+                    return next.token();
+                }
+            });
+            Thread.sleep(TTL.toMillis() + 500);
+
+            assertEquals(
+                    1, held.write(bytes("still the holder, beyond the TTL")).sequence());
+            assertFalse(waiter.isDone());
+        }
+        assertTrue(waiter.get() > first);
+        assertTrue(other.tryLock(), "no abandoned wait is left in the queue");
+    }
+
+    @Test
+    void namesThatLookLikePathsAreSeparateLocks() {
+        final FencegateConnection connection = connect(root);
+        for (final String name : List.of("a", "a/b", "a%2Fb", "..", "é ü")) {
+            assertTrue(connection.lock(name).tryLock(), name);
+        }
+    }
+
+    @Test
+    void aLockWhoseKeyIsDeletedIsLost() throws Exception {
+        final CompletableFuture<LockLostException> loss = new CompletableFuture<>();
+        try (HeldLock held = lock("orders").onLost(loss::complete).acquire()) {
+            deleteBelow(root + "/locks/orders");
+
+            assertEquals(held.token(), loss.get().token());
+            assertThrows(LockLostException.class, () -> held.write(bytes("too late")));
+        }
+    }
+
+    @Test
+    void anotherNamespaceIsAnotherIssuer() throws Exception {
+        lock("orders").acquire().close();
+
+        assertThrows(
+                WrongIssuerException.class,
+                () -> connect(root + "-other").lock("invoices").acquire());
+    }
+
+    @Test
+    void aRebuiltServerIsRefusedUntilItsTokensAreLiftedAboveTheFences() throws Exception {
+        final Grant old =
+                newService(root).acquire("stock", TTL, true).orElseThrow().grant();
+        try (HeldLock held = lock("orders").acquire()) {
+            held.write(bytes("old"));
+        }
+        disconnect();
+        rebuildServer();
+        final FencedLock lock = lock("orders");
+        final long highest =
+                assertThrows(WrongIssuerException.class, lock::acquire).tokenHighest();
+
+        set(root + "/issuer", "rebuilt+" + highest);
+        disconnect();
+        fencegate.restartGateway(highest + 1);
+
+        try (HeldLock held = lock("orders").acquire();
+                FencegateClient client = FencegateClient.connect(fencegate.clientConfig())) {
+            assertTrue(held.token() > highest);
+            assertEquals("old", text(held));
+            assertThrows(WrongIssuerException.class, () -> client.open(old));
+        }
+    }
+
+    @Test
+    void anAbsurdTokenIsLeftBehindWithAnOffset() throws Exception {
+        final long absurd = 1L << 61;
+        set(root + "/issuer", "main");
+        final FencedLock lock = lock("orders");
+        try (FencegateClient client = FencegateClient.connect(fencegate.clientConfig())) {
+            client.open(new Issuer(kind(), "main").grant("orders", absurd)).close();
+        }
+        assertEquals(
+                absurd, assertThrows(StaleTokenException.class, lock::acquire).fenceToken());
+
+        set(root + "/issuer", "main+" + absurd);
+        disconnect();
+        fencegate.restartGateway(absurd + 1);
+
+        try (HeldLock held = lock("orders").acquire()) {
+            assertNotEquals(0, held.write(bytes("again")).position());
+        }
+    }
+
+    @Test
+    void aMalformedRecordIsNamed() throws Exception {
+        set(root + "/issuer", "main+x");
+
+        final String message = assertThrows(NotReachableException.class, lock("orders")::acquire)
+                .getMessage();
+
+        assertTrue(message.contains(root + "/issuer must be NAME or NAME+OFFSET"), message);
+    }
+
+    private FencedLock lock(final String name) {
+        return connect(root).lock(name, TTL);
+    }
+
+    private FencegateConnection connect(final String rootPath) {
+        final FencegateConnection connection = FencegateConnection.connect(fencegate.udpUrl(), newService(rootPath));
+        connections.add(connection);
+        return connection;
+    }
+
+    private void disconnect() {
+        CloseHelper.closeAll(connections);
+        connections.clear();
+        closeClients();
+    }
+
+    private static String nextReport(final BufferedReader output) throws IOException {
+        final StringBuilder skipped = new StringBuilder();
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+            if (line.startsWith("holder: ")) {
+                return line.substring("holder: ".length());
+            }
+            skipped.append(line).append('\n');
+        }
+        throw new IOException("the holder ended: " + skipped);
+    }
+
+    private static void signal(final Process process, final String name) throws IOException, InterruptedException {
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor());
+    }
+
+    private static byte[] bytes(final String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String text(final HeldLock held) {
+        return new String(held.read().orElseThrow().payload(), StandardCharsets.UTF_8);
+    }
+}
