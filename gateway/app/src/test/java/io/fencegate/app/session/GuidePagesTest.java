@@ -1,0 +1,43 @@
+package io.fencegate.app.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands on these pages print what the pages show. */
+@Timeout(180)
+class GuidePagesTest {
+    private static final Path DOCS = Path.of(System.getProperty("root.directory"), "docs");
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"external-tokens.md", "short-lived-names.md", "partitions.md", "other-storage.md"})
+    void thePageShowsWhatHappens(final String page) throws Exception {
+        // The shell that lock starts has to find the test's directory too.
+        final String text = Files.readString(DOCS.resolve(page))
+                .replace("~/.local/state", directory.toString())
+                .replace(
+                        "/mnt/shared",
+                        Files.createDirectory(directory.resolve("shared")).toString());
+        final List<Page.Step> steps = new Page(text).steps();
+        try (Shell shell = new Shell(directory)) {
+            for (final Page.Step step : steps) {
+                final List<String> printed = Prints.lasting(shell.run(step.command()));
+                final boolean isRefusal = step.printed().stream().anyMatch(line -> line.startsWith("fencegate: "));
+
+                assertTrue(Prints.match(step.printed(), printed), () -> "$ " + step.command() + "\n" + printed);
+                assertEquals(isRefusal ? "1\n" : "0\n", shell.run("echo $?"), step.command());
+            }
+            assertEquals(0, shell.interrupt(steps.get(0).command()));
+        }
+    }
+}
