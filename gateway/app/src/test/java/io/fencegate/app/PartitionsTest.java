@@ -17,11 +17,14 @@ import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -116,17 +119,32 @@ class PartitionsTest {
             second.signal("STOP");
             final CompletableFuture<?> write;
             try {
+                Await.until(() -> isStopped(second.pid()), () -> "the second partition does not stop");
                 write = stalled.writeAsync(new byte[1]);
                 final CompletableFuture<?> read = CompletableFuture.supplyAsync(() -> gate.read(OF_SECOND));
                 for (int sequence = 1; sequence <= 200; sequence++) {
                     assertEquals(sequence, healthy.write(new byte[1]).sequence(), first.err());
                     assertEquals(sequence, healthy.read().orElseThrow().sequence());
                 }
-                assertFalse(write.isDone() || read.isDone());
+                assertFalse(write.isDone() || read.isDone(), write + " " + read);
             } finally {
                 second.signal("CONT");
             }
             write.join();
+        }
+    }
+
+    /** A signal takes effect some time after it was sent, and thread by thread. */
+    private static boolean isStopped(final long pid) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+            for (final Path thread : threads.toList()) {
+                if (!Files.readString(thread.resolve("stat")).contains(") T ")) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (final NoSuchFileException ended) {
+            return false;
         }
     }
 
