@@ -44,6 +44,7 @@ public final class Doctor {
                 volume.sharedMemory(),
                 volume.socketBuffers(),
                 volume.journal(journalDirectory),
-                processor.cpuQuota());
+                processor.cpuQuota(),
+                new TimeSourceCheck(host).timeSources());
     }
 }

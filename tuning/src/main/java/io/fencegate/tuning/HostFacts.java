@@ -53,4 +53,14 @@ public interface HostFacts {
      * @param usableBytes what this process may still take
      */
     record Volume(String type, long totalBytes, long usableBytes) {}
+
+    /**
+     * Runs a program that reports on the host and changes nothing.
+     *
+     * @param command the program and its arguments
+     * @return its standard output; empty if it is missing, fails or takes too long
+     */
+    default Optional<String> output(final String... command) {
+        return Optional.empty();
+    }
 }

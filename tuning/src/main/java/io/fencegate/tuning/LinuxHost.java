@@ -7,10 +7,12 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** The machine and the JVM that this code runs on. Any thread. */
 public final class LinuxHost implements HostFacts {
     private static final int TEXT_LENGTH_MAX = 64 * 1024;
+    private static final long COMMAND_TIMEOUT_SECONDS = 3;
 
     @Override
     public int processors() {
@@ -62,5 +64,27 @@ public final class LinuxHost implements HostFacts {
     @Override
     public Optional<String> property(final String name) {
         return Optional.ofNullable(System.getProperty(name));
+    }
+
+    @Override
+    public Optional<String> output(final String... command) {
+        try {
+            final Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try (InputStream in = process.getInputStream()) {
+                // A report is far shorter than a pipe's buffer.
+                return process.waitFor(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0
+                        ? Optional.of(new String(in.readNBytes(TEXT_LENGTH_MAX), StandardCharsets.UTF_8))
+                        : Optional.empty();
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (final IOException missing) {
+            return Optional.empty();
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 }

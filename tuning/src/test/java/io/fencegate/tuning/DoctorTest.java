@@ -24,7 +24,7 @@ class DoctorTest {
     @ValueSource(strings = {"laptop", "pinned", "server"})
     void findsNothingToMendOnAGoodHost(final String profile) {
         final List<Finding> findings = Doctor.run(host, Profile.named(profile), JOURNAL);
-        assertEquals(11, findings.size());
+        assertEquals(12, findings.size());
         findings.forEach(finding -> assertEquals(Health.OK, finding.health(), finding::toString));
         findings.forEach(finding -> assertEquals("", finding.mend()));
     }
@@ -211,7 +211,7 @@ class DoctorTest {
     @Test
     void checksThisMachine(@TempDir final Path directory) {
         final List<Finding> findings = Doctor.run(Profile.named("laptop"), directory.resolve("not/yet/there"));
-        assertEquals(11, findings.size());
+        assertEquals(12, findings.size());
         final Finding jvm = findings.get(0);
         assertEquals(Health.OK, jvm.health(), "tests run with tuning/jvm/required.args: " + jvm);
         for (final Finding finding : findings) {

@@ -15,6 +15,7 @@ final class MadeUpHost implements HostFacts {
     private final Map<Path, Volume> volumes = new HashMap<>();
     private final Map<String, String> properties = new HashMap<>();
     private final Set<String> unreachable = new HashSet<>();
+    private final Map<String, String> outputs = new HashMap<>();
     private int processors = 16;
     private int jdkFeature = 17;
 
@@ -32,6 +33,7 @@ final class MadeUpHost implements HostFacts {
         text("/proc/sys/net/core/rmem_max", "4194304");
         text("/proc/sys/net/core/wmem_max", "4194304");
         volume(Path.of("/dev/shm"), new Volume("tmpfs", 8L << 30, 8L << 30));
+        timeDaemon("chronyc", "^,*,192.0.2.1,2,6,377,9,0.001,0.001,0.01\n".repeat(3));
         volume(JOURNAL, new Volume("ext4", 500L << 30, 400L << 30));
         SettingsReader.arguments("jvm/required.args").stream()
                 .filter(flag -> flag.startsWith("-D"))
@@ -108,5 +110,16 @@ final class MadeUpHost implements HostFacts {
     @Override
     public Optional<String> property(final String name) {
         return Optional.ofNullable(properties.get(name));
+    }
+
+    MadeUpHost timeDaemon(final String program, final String report) {
+        outputs.clear();
+        outputs.put(program, report);
+        return this;
+    }
+
+    @Override
+    public Optional<String> output(final String... command) {
+        return Optional.ofNullable(outputs.get(command[0]));
     }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
         name = "doctor",
         description = {
             "Check this host's configuration and suggest fixes.",
-            "Checks the JVM, CPUs, memory, socket buffers and journal volume against the selected"
+            "Checks the JVM, CPUs, memory, socket buffers, journal volume and time sources against the selected"
                     + " profile. Changes nothing."
         },
         footer = {
