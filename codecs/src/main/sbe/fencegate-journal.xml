@@ -86,6 +86,8 @@
         <field name="fenceToken" id="5" type="int64" description="The fence at that moment; 0 where the resource has none"/>
         <field name="omitted" id="6" type="int32" description="Refusals that were not journaled since the last one, because of the limit"/>
         <field name="verdict" id="7" type="verdictCode" description="Why it was refused"/>
+        <field name="payloadLength" id="11" type="int32" sinceVersion="3" description="Of the refused write; -1 for an open"/>
+        <field name="payloadCrc" id="12" type="uint32" sinceVersion="3" description="The client's checksum of the refused write; 0 for an open"/>
         <data name="resource" id="8" type="nameEncoding" description="Name of the resource where it has no handle"/>
         <data name="label" id="9" type="nameEncoding" sinceVersion="2" description="The session's label, 0 to 128 bytes; empty if it sent none"/>
         <data name="principal" id="10" type="nameEncoding" sinceVersion="2" description="The session's login, 0 to 64 bytes; empty without one"/>

@@ -36,6 +36,7 @@ public final class SchemaHistory {
             SegmentHeaderEncoder.SCHEMA_VERSION,
             new Change(FenceRaisedEncoder.TEMPLATE_ID, 2, 56),
             new Change(RequestRefusedEncoder.TEMPLATE_ID, 2, 69),
+            new Change(RequestRefusedEncoder.TEMPLATE_ID, 3, 69),
             new Change(FenceReclaimedEncoder.TEMPLATE_ID, 3, ABSENT),
             new Change(ReclaimEntryEncoder.TEMPLATE_ID, 3, ABSENT),
             new Change(ResourceEntryEncoder.TEMPLATE_ID, 3, 77));

@@ -97,7 +97,7 @@ class JournalGoldenTest {
         assertEquals(40, JournalLimits.SEGMENT_HEADER_LENGTH);
         assertEquals(72, JournalLimits.ACCEPTED_FIXED_LENGTH);
         assertEquals(398, JournalLimits.FENCE_LENGTH_MAX);
-        assertEquals(411, JournalLimits.REFUSAL_LENGTH_MAX);
+        assertEquals(419, JournalLimits.REFUSAL_LENGTH_MAX);
         assertTrue(JournalLimits.ENTRY_LENGTH_MAX < 512, "an entry fits one disk sector");
     }
 
@@ -157,6 +157,8 @@ class JournalGoldenTest {
                     .fenceToken(0x1402030405060708L)
                     .omitted(0x150B0C0D)
                     .verdict((short) 21)
+                    .payloadLength(0x160B0C0D)
+                    .payloadCrc(0xF6F2F3F4L)
                     .resource("orders/é")
                     .label("a:1")
                     .principal("bo")

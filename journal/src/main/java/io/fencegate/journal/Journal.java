@@ -86,6 +86,12 @@ public final class Journal implements AutoCloseable {
      * @throws UncheckedIOException if the directory cannot be written
      */
     public static Journal open(final JournalConfig config, final Floor floor, final RecoveryHandler handler) {
+        return open(config, floor, handler, false);
+    }
+
+    /** Opens a journal; with {@code isRestoring}, one that no gateway may open yet. */
+    static Journal open(
+            final JournalConfig config, final Floor floor, final RecoveryHandler handler, final boolean isRestoring) {
         final JournalDirectory directory = new JournalDirectory(config.directory());
         FileSystemKind.below(directory.root()).check(directory.root());
         if (!directory.holdsJournal() && !floor.isTold()) {
@@ -98,7 +104,9 @@ public final class Journal implements AutoCloseable {
         }
         final WriterLock lock = WriterLock.take(directory);
         try (FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
-            JournalRole.requireSingle(directory.root());
+            if (!isRestoring) {
+                JournalRole.requireSingle(directory.root());
+            }
             final WriterOrigin origin = WriterOrigin.of(directory);
             final boolean isNew = !directory.holdsJournal();
             if (isNew) {

@@ -91,7 +91,8 @@ public final class JournalImport {
         if (!from.holdsJournal()) {
             throw new JournalForeignException(source.toString(), "there is no journal");
         }
-        final WriterLock lock = WriterLock.take(from);
+        JournalRole.requireNoBackup(source);
+        WriterLock lock = WriterLock.take(from);
         try {
             final JournalReport report = JournalRole.of(source).equals(JournalRole.RETIRED) ? resume() : begin(floor);
             if (Files.exists(staging)) {

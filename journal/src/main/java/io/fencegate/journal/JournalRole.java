@@ -31,6 +31,12 @@ public record JournalRole(String text) {
     /** The first journal of a cluster that has not started yet. */
     public static final JournalRole IMPORTED = new JournalRole("imported");
 
+    /** A backup, which is restored and never started. */
+    public static final JournalRole BACKUP = new JournalRole("backup");
+
+    /** A restore that is running or was interrupted. */
+    public static final JournalRole RESTORING = new JournalRole("restoring");
+
     private static final String FILE_NAME = "writer.role";
 
     /**
@@ -92,9 +98,19 @@ public record JournalRole(String text) {
             throw new JournalForeignException(
                     directory.toString(), "it was imported into a replicated gateway, which now has the newer fences");
         }
+        requireNoBackup(directory);
         if (!role.equals(SINGLE)) {
             throw new JournalForeignException(
                     directory.toString(), "it belongs to a replicated gateway; start it with gateway --node");
+        }
+    }
+
+    static void requireNoBackup(final Path directory) {
+        final JournalRole role = of(directory);
+        if (role.equals(BACKUP) || role.equals(RESTORING)) {
+            throw new JournalForeignException(
+                    directory.toString(),
+                    (role.equals(BACKUP) ? "it is a backup" : "its restore is unfinished") + "; run fencegate restore");
         }
     }
 }

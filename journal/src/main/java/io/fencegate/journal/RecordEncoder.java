@@ -166,6 +166,8 @@ public final class RecordEncoder {
                 .fenceToken(refusal.fenceToken())
                 .omitted(refusal.omitted())
                 .verdict((short) refusal.verdictCode())
+                .payloadLength(refusal.payloadLength())
+                .payloadCrc(Integer.toUnsignedLong(refusal.payloadCrc()))
                 .putResource(refusal.name(), 0, refusal.name().capacity())
                 .putLabel(refusal.label(), 0, refusal.label().capacity())
                 .putPrincipal(refusal.principal(), 0, refusal.principal().capacity());

@@ -22,6 +22,8 @@ public final class Refusal {
     private long clientId;
     private long fenceToken;
     private int omitted;
+    private int payloadLength;
+    private int payloadCrc;
 
     /** Creates an empty refusal. */
     public Refusal() {}
@@ -43,6 +45,8 @@ public final class Refusal {
         handle = NO_HANDLE;
         fenceToken = 0;
         omitted = 0;
+        payloadLength = -1;
+        payloadCrc = 0;
         name.wrap(0, 0);
         label = RecordEncoder.EMPTY;
         principal = RecordEncoder.EMPTY;
@@ -137,5 +141,26 @@ public final class Refusal {
 
     DirectBuffer principal() {
         return principal;
+    }
+
+    /**
+     * Describes the payload of a refused write.
+     *
+     * @param length in bytes
+     * @param crc the client's checksum
+     * @return this
+     */
+    public Refusal payload(final int length, final int crc) {
+        payloadLength = length;
+        payloadCrc = crc;
+        return this;
+    }
+
+    int payloadLength() {
+        return payloadLength;
+    }
+
+    int payloadCrc() {
+        return payloadCrc;
     }
 }

@@ -70,7 +70,7 @@ class RecordEncoderTest {
         assertEquals(JournalLimits.REFUSAL_LENGTH_MAX, decode(encoder.encodeRefused(refusal)));
         assertEquals(List.of(label, principal), List.of(record.label(), record.principal()));
 
-        assertEquals(91, decode(encoder.encodeRefused(refusal.request(21, 1, 1, 2))), "a reused refusal starts empty");
+        assertEquals(99, decode(encoder.encodeRefused(refusal.request(21, 1, 1, 2))), "a reused refusal starts empty");
         assertThrows(IllegalArgumentException.class, () -> encoder.encodeFenceRaised(fence(name, label + "l", "")));
         assertThrows(IllegalArgumentException.class, () -> encoder.encodeFenceRaised(fence(name, "", principal + "p")));
     }

@@ -150,6 +150,9 @@ public final class RecordAdapter {
                         .grant(refused.token(), refused.clientId(), 0)
                         .write(refused.sequence(), 0)
                         .refusal(refused.verdict(), refused.fenceToken(), refused.omitted());
+                if (version >= RequestRefusedDecoder.payloadLengthSinceVersion()) {
+                    record.refusedPayload(refused.payloadLength(), (int) refused.payloadCrc());
+                }
                 return decodeNames(buffer, block + blockLength, end, RequestRefusedDecoder.labelSinceVersion(), record);
             default:
                 return false;

@@ -59,6 +59,8 @@ public final class RecordView {
     private int payloadCrc;
     private int verdictCode;
     private int omitted;
+    private int refusedLength;
+    private int refusedCrc;
 
     /** Creates an empty view. */
     public RecordView() {}
@@ -86,6 +88,7 @@ public final class RecordView {
                 .grant(0, 0, 0)
                 .write(0, 0)
                 .refusal(0, 0, 0)
+                .refusedPayload(-1, 0)
                 .started(0, 0);
     }
 
@@ -446,5 +449,28 @@ public final class RecordView {
     /** {@return whether this is an accepted write that deletes its resource; it has no payload} */
     public boolean isDeletion() {
         return kind == Kind.WRITE_ACCEPTED && payloadCrc == DELETION_CRC && bytes.capacity() == 0;
+    }
+
+    /**
+     * Internal: describes the payload of a refused write.
+     *
+     * @param length in bytes, or -1
+     * @param checksum the client's
+     * @return this
+     */
+    public RecordView refusedPayload(final int length, final int checksum) {
+        refusedLength = length;
+        refusedCrc = checksum;
+        return this;
+    }
+
+    /** {@return the payload length of a refused write; -1 for other records, and for those of older releases} */
+    public int refusedLength() {
+        return refusedLength;
+    }
+
+    /** {@return the client's CRC-32C of a refused write, if {@link #refusedLength()} is not negative} */
+    public int refusedCrc() {
+        return refusedCrc;
     }
 }

@@ -1,0 +1,237 @@
+package io.fencegate.journal;
+
+import io.fencegate.journal.backup.Backups;
+import io.fencegate.journal.backup.FileCopy;
+import io.fencegate.journal.backup.LiveCopy;
+import io.fencegate.journal.backup.Manifest;
+import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.queue.SegmentLocator;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.journal.recovery.RecordView;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.BitUtil;
+import org.agrona.IoUtil;
+
+/**
+ * Internal: adds a backup of a journal to a directory of backups. The gateway may be running, and is not disturbed. A backup
+ * gets its name only after it has been verified and synced, and earlier backups are never changed.
+ */
+public final class JournalBackup {
+    private static final int ATTEMPTS = 5;
+    private static final int POLL_LIMIT = 4096;
+    private static final int MIB_SHIFT = 20;
+
+    private final Path source;
+    private final Backups backups;
+    private final Consumer<String> progress;
+    private final FileCopy copier;
+    private long previousPosition;
+    private long position;
+    private long generation;
+    private long locator;
+    private int length;
+    private long timestampNs;
+
+    /**
+     * A whole backup.
+     *
+     * @param directory where it is
+     * @param position of its last record
+     * @param bytesCopied without the segments that it shares with the previous backup
+     */
+    public record Result(Path directory, long position, long bytesCopied) {}
+
+    private JournalBackup(final Path source, final Path target, final Consumer<String> progress) {
+        this.source = source;
+        this.progress = progress;
+        backups = new Backups(target);
+        copier = new FileCopy(bytes -> progress.accept("copying the journal: copiedMiB=" + (bytes >> MIB_SHIFT)));
+    }
+
+    /**
+     * Makes a backup that has every record appended before the call.
+     *
+     * @param source the journal
+     * @param target a directory of this journal's backups, or a new or empty one
+     * @param progress told what is being done
+     * @return the backup
+     * @throws IOException if reading or writing fails
+     * @throws JournalForeignException if the source is no journal
+     * @throws UnusableDirectoryException if the target holds something else or is in use
+     * @throws JournalCorruptException if the journal is damaged
+     */
+    public static Result run(final Path source, final Path target, final Consumer<String> progress) throws IOException {
+        return new JournalBackup(source, target, progress).run();
+    }
+
+    /**
+     * Checks a backup's files against its manifest. Does nothing for a journal that is no backup.
+     *
+     * @param journal a journal's directory
+     * @throws IOException if reading fails
+     * @throws JournalCorruptException if the backup is incomplete or damaged
+     */
+    public static void checkManifest(final Path journal) throws IOException {
+        if (!JournalRole.of(journal).equals(JournalRole.BACKUP)) {
+            return;
+        }
+        final FileCopy reader = new FileCopy(bytes -> {});
+        for (final Map.Entry<String, Manifest.Content> file :
+                Manifest.read(journal.toRealPath().getParent()).files().entrySet()) {
+            final Path path = journal.resolve(file.getKey());
+            if (Files.notExists(path) || !reader.checksum(path).equals(file.getValue())) {
+                throw new JournalCorruptException(
+                        path.toString(), 0, "this file of the backup is missing, or differs from the manifest");
+            }
+        }
+    }
+
+    private Result run() throws IOException {
+        final long journalId;
+        try (JournalReader reader = JournalReader.open(source)) {
+            journalId = reader.journalId();
+        }
+        if (backups.root()
+                .toAbsolutePath()
+                .normalize()
+                .startsWith(source.toAbsolutePath().normalize())) {
+            throw new UnusableDirectoryException("a backup cannot be inside its journal", backups.root());
+        }
+        new JournalDirectory(backups.root()).make();
+        backups.foreignEntry().ifPresent(name -> {
+            throw new UnusableDirectoryException("the target holds more than backups, such as " + name, backups.root());
+        });
+        try (FileChannel channel =
+                        FileChannel.open(backups.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock lock = channel.tryLock()) {
+            if (lock == null) {
+                throw new UnusableDirectoryException("another backup is being written to the target", backups.root());
+            }
+            try {
+                return attempts(previousOf(journalId));
+            } finally {
+                IoUtil.delete(backups.incomplete().toFile(), true);
+            }
+        }
+    }
+
+    private Optional<Path> previousOf(final long journalId) throws IOException {
+        final Optional<Path> newest = backups.newest();
+        try {
+            if (newest.isPresent() && Manifest.read(newest.get()).journalId() != journalId) {
+                throw new UnusableDirectoryException("the target holds the backups of another journal", backups.root());
+            }
+            previousPosition = newest.isPresent() ? Manifest.read(newest.get()).position() : 0;
+            return newest;
+        } catch (final JournalCorruptException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    /** The newest backup is restored by default, so it must not go back, as that of a trial restore would. */
+    private void requireNotBehind(final long newPosition) {
+        if (newPosition < previousPosition) {
+            throw new UnusableDirectoryException(
+                    "the journal ends at position " + newPosition + ", before the newest backup at " + previousPosition
+                            + "; if it was restored, choose another target",
+                    backups.root());
+        }
+    }
+
+    private Result attempts(final Optional<Path> previous) throws IOException {
+        Optional<Path> reused = previous;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return attempt(reused);
+            } catch (final NoSuchFileException | JournalTrimmedException | JournalCorruptException spoiled) {
+                if (attempt == ATTEMPTS) {
+                    throw spoiled;
+                }
+                // After a repair or a restore, a segment may differ from the one of the same name in the previous
+                // backup.
+                reused = attempt == 1 ? previous : Optional.empty();
+            }
+        }
+    }
+
+    private Result attempt(final Optional<Path> previous) throws IOException {
+        final Path staging = backups.incomplete();
+        final Path journal = Backups.journalOf(staging);
+        IoUtil.delete(staging.toFile(), false);
+        new JournalDirectory(journal).make();
+        JournalRole.BACKUP.store(journal);
+        final LiveCopy copy = new LiveCopy(source, journal, copier);
+        if (previous.isPresent()) {
+            copy.reuse(Backups.journalOf(previous.get()), Manifest.read(previous.get()));
+        }
+        final Manifest manifest = copy.run(this::findEnd);
+        requireNotBehind(manifest.position());
+        progress.accept("verifying the backup: position=" + manifest.position());
+        verify(journal, manifest.position(), source);
+        manifest.write(staging);
+        FileCopy.syncDirectories(staging);
+        final Path whole = Files.move(staging, backups.next(), StandardCopyOption.ATOMIC_MOVE);
+        JournalDirectory.sync(backups.root());
+        return new Result(whole, manifest.position(), copier.bytesRead());
+    }
+
+    /** Verifies a copy, and names a damaged file as in the {@code original}. */
+    static void verify(final Path copy, final long position, final Path original) {
+        final JournalReport report = JournalVerifier.verify(copy);
+        if (!report.isIntact()) {
+            final JournalCorruptException damage = report.violation();
+            throw new JournalCorruptException(
+                    damage.file().replace(copy.toString(), original.toString()), damage.position(), damage.reason());
+        }
+        if (report.positionLast() != position) {
+            throw new JournalCorruptException(
+                    original.toString(), report.positionLast(), "the copy does not end at position=" + position);
+        }
+    }
+
+    /** Stops at the end, or at a record of the next second, in case the gateway writes faster than this reads. */
+    private LiveCopy.End findEnd() {
+        final long laterNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.SECONDS.toNanos(1);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        try (JournalReader head = JournalReader.open(source);
+                JournalReader tail = Replay.of(source)
+                        .positions(head.syncedPosition(), Long.MAX_VALUE)
+                        .nameless()
+                        .open()) {
+            position = 0;
+            int polled;
+            do {
+                polled = tail.poll(this::onRecord, POLL_LIMIT);
+            } while (polled == POLL_LIMIT
+                    && (timestampNs < laterNs || System.nanoTime() - deadlineNs < 0 || position == 0));
+            if (position == 0) {
+                throw new JournalCorruptException(
+                        source.toString(), head.syncedPosition(), "the last synced record is missing");
+            }
+            final long end =
+                    BitUtil.align(SegmentLocator.offset(locator) + Integer.BYTES + length, (long) Integer.BYTES);
+            return new LiveCopy.End(tail.journalId(), position, generation, SegmentLocator.segment(locator), end);
+        }
+    }
+
+    private void onRecord(final RecordView record) {
+        position = record.position();
+        generation = record.generation();
+        locator = record.locator();
+        length = record.encoded().capacity();
+        timestampNs = record.timestampNs();
+    }
+}

@@ -1,0 +1,127 @@
+package io.fencegate.journal.backup;
+
+import io.fencegate.journal.backup.Manifest.Content;
+import io.fencegate.journal.disk.FileBytes;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * Internal: copies files byte by byte, so that they share no blocks, and syncs and checksums them. Runs of zeros become holes.
+ *
+ * <p>Not thread-safe.
+ */
+public final class FileCopy {
+    private static final int BLOCK_LENGTH = 1 << 20;
+
+    private final ByteBuffer block = ByteBuffer.allocate(BLOCK_LENGTH);
+    private final ByteBuffer zeros = ByteBuffer.allocate(BLOCK_LENGTH);
+    private final LongConsumer progress;
+    private long bytesRead;
+
+    /**
+     * Creates a copier.
+     *
+     * @param progress told the number of bytes read so far
+     */
+    public FileCopy(final LongConsumer progress) {
+        this.progress = progress;
+    }
+
+    /**
+     * Copies a whole file.
+     *
+     * @param from an existing file
+     * @param to a new file; its directories are made
+     * @return what was copied
+     * @throws IOException if reading or writing fails
+     */
+    public Content copy(final Path from, final Path to) throws IOException {
+        try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ)) {
+            return copy(source, new byte[0], Long.MAX_VALUE, to);
+        }
+    }
+
+    /** Copies a file of the same length, which begins with {@code head} and has zeros from {@code end} on. */
+    Content copy(final FileChannel source, final byte[] head, final long end, final Path to) throws IOException {
+        Files.createDirectories(to.getParent());
+        final long length = source.size();
+        final CRC32C crc = new CRC32C();
+        try (FileChannel target = FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            for (long offset = 0; offset < length; offset += BLOCK_LENGTH) {
+                final int blockLength = (int) Math.min(BLOCK_LENGTH, length - offset);
+                final int wanted = (int) Math.max(0, Math.min(blockLength, end - offset));
+                final int read = wanted == 0 ? 0 : FileBytes.fill(block.clear().limit(wanted), source, offset);
+                block.clear()
+                        .put(read, zeros.array(), 0, blockLength - read)
+                        .put(0, head, 0, offset == 0 ? head.length : 0);
+                crc.update(block.array(), 0, blockLength);
+                block.limit(blockLength);
+                if (offset + blockLength == length
+                        || !block.equals(zeros.clear().limit(blockLength))) {
+                    writeFully(target.position(offset), block);
+                }
+                bytesRead += read;
+                progress.accept(bytesRead);
+            }
+            target.force(true);
+        }
+        return new Content(length, (int) crc.getValue());
+    }
+
+    /**
+     * Reads a file that is not copied.
+     *
+     * @param file to read
+     * @return what it holds
+     * @throws IOException if reading fails
+     */
+    public Content checksum(final Path file) throws IOException {
+        final CRC32C crc = new CRC32C();
+        try (FileChannel source = FileChannel.open(file, StandardOpenOption.READ)) {
+            while (source.read(block.clear()) >= 0) {
+                crc.update(block.flip());
+            }
+            return new Content(source.position(), (int) crc.getValue());
+        }
+    }
+
+    /** {@return the number of bytes read for copies} */
+    public long bytesRead() {
+        return bytesRead;
+    }
+
+    /**
+     * Syncs the names in a tree of directories.
+     *
+     * @param root of the tree
+     * @throws IOException if a sync fails
+     */
+    public static void syncDirectories(final Path root) throws IOException {
+        try (Stream<Path> tree = Files.walk(root)) {
+            for (final Path directory : tree.filter(Files::isDirectory).toList()) {
+                JournalDirectory.sync(directory);
+            }
+        }
+    }
+
+    static void write(final Path file, final byte[] bytes) throws IOException {
+        try (FileChannel target = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            writeFully(target, ByteBuffer.wrap(bytes));
+            target.force(true);
+        }
+    }
+
+    private static void writeFully(final FileChannel target, final ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            target.write(bytes);
+        }
+    }
+}

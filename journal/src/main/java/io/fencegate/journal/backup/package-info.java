@@ -1,0 +1,2 @@
+/** Internal: backups of a running gateway's journal. */
+package io.fencegate.journal.backup;

@@ -1,0 +1,205 @@
+package io.fencegate.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups of a journal that is being written, and restores from whole and broken ones. */
+class JournalBackupTest {
+    private static final String FIRST_SEGMENT = "journal/gen-000000000001/seg-000001/20000101F.cq4";
+    private static final Consumer<String> QUIET = step -> {};
+    private static final Floor HIGH = new Floor(1_000_000);
+
+    private final JournalRig rig = new JournalRig();
+    private Path source;
+    private Path backups;
+    private Path restored;
+
+    @BeforeEach
+    void nameDirectories(@TempDir final Path directory) {
+        source = directory.resolve("journal");
+        backups = directory.resolve("backups");
+        restored = directory.resolve("restored");
+    }
+
+    @Test
+    void everyBackupUnderLoadHasAllEarlierRecords() throws IOException {
+        final AtomicBoolean isDone = new AtomicBoolean();
+        final AtomicLong appended = new AtomicLong();
+        final List<JournalBackup.Result> results = new ArrayList<>();
+        try (Journal journal = JournalRig.open(source)) {
+            final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+                for (int token = 1; !isDone.get(); token++) {
+                    rig.raise(journal, (token - 1) % 3, "r" + (token - 1) % 3, token);
+                    for (int sequence = 1; sequence <= 20; sequence++) {
+                        appended.set(rig.write(journal, (token - 1) % 3, token, sequence, "x".repeat(500)));
+                    }
+                    if (token % 7 == 0) {
+                        journal.sync();
+                    }
+                    LockSupport.parkNanos(1_000_000);
+                }
+            });
+            try {
+                while (results.size() < 8) {
+                    final long before = appended.get();
+                    results.add(JournalBackup.run(source, backups, QUIET));
+                    assertTrue(results.get(results.size() - 1).position() >= before);
+                    JournalCheckpoint.write(source, 0);
+                }
+            } finally {
+                isDone.set(true);
+                load.join();
+            }
+        }
+        for (final JournalBackup.Result result : results) {
+            final Path target = restored.resolve(result.directory().getFileName());
+            JournalRestore.prepare(result.directory(), JournalRig.config(target))
+                    .run(HIGH, QUIET);
+            assertEquals(
+                    JournalHash.of(source, 1, result.position(), false),
+                    JournalHash.of(target, 1, result.position(), false));
+        }
+    }
+
+    @Test
+    void aLaterBackupSharesWholeSegmentsAndFollowsRetention() throws IOException {
+        write(11, 60);
+        final JournalBackup.Result first = JournalBackup.run(source, backups, QUIET);
+        write(12, 1);
+        final JournalBackup.Result second = JournalBackup.run(source, backups, QUIET);
+        assertTrue(Files.isSameFile(
+                first.directory().resolve(FIRST_SEGMENT), second.directory().resolve(FIRST_SEGMENT)));
+        assertTrue(second.bytesCopied() < first.bytesCopied() / 2, first + " " + second);
+
+        JournalCheckpoint.write(source, 0);
+        assertTrue(new JournalRetention(source).keepFrom(50).positionFirst() > 1);
+        assertFalse(Files.exists(
+                JournalBackup.run(source, backups, QUIET).directory().resolve(FIRST_SEGMENT)));
+        restore(HIGH);
+
+        try (Journal journal = Journal.open(JournalRig.config(restored), Floor.UNTOLD, rig)) {
+            assertEquals(List.of("orders token=12 last=12/1 at 2/65"), rig.told);
+            assertEquals(HIGH.token(), journal.recovered().floor());
+        }
+    }
+
+    @Test
+    void aBrokenBackupRestoresNothingAndIsNotReused() throws IOException {
+        write(11, 30);
+        final Path backup = JournalBackup.run(source, backups, QUIET).directory();
+        try (RandomAccessFile segment =
+                new RandomAccessFile(backup.resolve(FIRST_SEGMENT).toFile(), "rw")) {
+            segment.seek(500_000);
+            segment.write(1);
+            assertRestoreFails("another checksum");
+            final Path next = JournalBackup.run(source, backups, QUIET).directory();
+            assertFalse(Files.isSameFile(backup.resolve(FIRST_SEGMENT), next.resolve(FIRST_SEGMENT)));
+
+            Files.delete(next.resolve(FIRST_SEGMENT));
+            assertRestoreFails("is missing");
+            Files.writeString(
+                    next.resolve("manifest"),
+                    Files.readString(next.resolve("manifest")).substring(0, 150));
+            assertRestoreFails("manifest is incomplete");
+            Files.delete(next.resolve("manifest"));
+            assertRestoreFails("no manifest");
+            assertThrows(JournalCorruptException.class, () -> JournalBackup.checkManifest(next.resolve("journal")));
+            assertThrows(JournalCorruptException.class, () -> JournalBackup.checkManifest(backup.resolve("journal")));
+        }
+    }
+
+    @Test
+    void anInterruptedBackupIsNeitherRestoredNorStarted() throws IOException {
+        write(11, 1);
+        final Path whole = JournalBackup.run(source, backups, QUIET).directory();
+        assertThrows(JournalForeignException.class, () -> JournalRig.open(whole.resolve("journal")));
+        Files.move(whole, backups.resolve("incomplete"));
+
+        assertThrows(UnusableDirectoryException.class, () -> restore(HIGH));
+        assertEquals(whole, JournalBackup.run(source, backups, QUIET).directory());
+        assertFalse(Files.exists(backups.resolve("incomplete")));
+    }
+
+    @Test
+    void noGatewayStartsOnARestoreWithoutItsFloor() throws IOException {
+        write(11, 1);
+        JournalBackup.run(source, backups, QUIET);
+        assertThrows(FloorMissingException.class, () -> restore(new Floor(11)));
+        final JournalRestore restore = JournalRestore.prepare(backups, JournalRig.config(restored));
+        // An Error skips the clean-up, as a kill would.
+        assertThrows(
+                InternalError.class,
+                () -> restore.run(HIGH, step -> {
+                    if (step.startsWith("verifying")) {
+                        throw new InternalError("killed");
+                    }
+                }));
+        assertThrows(JournalForeignException.class, () -> JournalRig.open(restored));
+
+        restore(HIGH);
+        assertThrows(UnusableDirectoryException.class, () -> restore(HIGH));
+    }
+
+    @Test
+    void aRestoredOlderBackupDoesNotBecomeTheNewest() throws IOException {
+        write(11, 1);
+        final Path older = JournalBackup.run(source, backups, QUIET).directory();
+        write(12, 5);
+        JournalBackup.checkManifest(
+                JournalBackup.run(source, backups, QUIET).directory().resolve("journal"));
+        JournalRestore.prepare(older, JournalRig.config(restored)).run(HIGH, QUIET);
+
+        assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(restored, backups, QUIET));
+    }
+
+    @Test
+    void aTargetThatHoldsSomethingElseIsRefused() throws IOException {
+        write(11, 1);
+        JournalBackup.run(source, backups, QUIET);
+        JournalRig.open(restored).close();
+
+        assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(restored, backups, QUIET));
+        assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(source, restored, QUIET));
+        assertThrows(UnusableDirectoryException.class, () -> JournalBackup.run(source, source.resolve("in"), QUIET));
+    }
+
+    private void write(final long token, final int writes) {
+        try (Journal journal = JournalRig.open(source)) {
+            rig.raise(journal, 0, "orders", token);
+            for (int sequence = 1; sequence <= writes; sequence++) {
+                rig.writeBytes(journal, 0, token, sequence, new byte[60_000]);
+            }
+            journal.sync();
+        }
+    }
+
+    private void restore(final Floor floor) throws IOException {
+        JournalRestore.prepare(backups, JournalRig.config(restored)).run(floor, QUIET);
+    }
+
+    private void assertRestoreFails(final String reason) {
+        final JournalCorruptException failure = assertThrows(JournalCorruptException.class, () -> restore(HIGH));
+        assertTrue(failure.reason().contains(reason), failure.reason());
+        assertThrows(FloorMissingException.class, () -> Journal.open(JournalRig.config(restored), Floor.UNTOLD, rig));
+    }
+}
