@@ -14,16 +14,19 @@ import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.service.SequencerService;
+import io.fencegate.sequencer.service.StopListener;
 
 /** Presents the lease service, its login settings and its counters to a cluster node. */
 record HostedSequencer(SequencerConfig config, ClusteredService service, SequencerCounters counters)
         implements HostedService {
-    static HostedSequencer leaseTable(final SequencerConfig config) {
+    static HostedSequencer leaseTable(final SequencerConfig config, final StopListener listener) {
         final SequencerCounters counters = new SequencerCounters();
         final CounterMirror mirror =
                 new CounterMirror(config.memberId(), config.load().sessionsMax(), counters);
-        return new HostedSequencer(
-                config, new SequencerService(config.charter(), config.leases().keyFile(), counters, mirror), counters);
+        final SequencerService service =
+                new SequencerService(config.charter(), config.leases().keyFile(), counters, mirror);
+        service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
+        return new HostedSequencer(config, service, counters);
     }
 
     @Override

@@ -142,7 +142,7 @@ public final class SequencerCluster implements AutoCloseable {
             final List<SequencerConfig> configs,
             final UnaryOperator<IdleStrategy> idling,
             final StopListener listener) {
-        return start(configs, HostedSequencer::leaseTable, idling, listener);
+        return start(configs, config -> HostedSequencer.leaseTable(config, listener), idling, listener);
     }
 
     /**

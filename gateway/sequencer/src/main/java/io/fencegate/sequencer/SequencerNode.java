@@ -45,7 +45,7 @@ public final class SequencerNode implements AutoCloseable {
      * @throws RuntimeException if a component fails to start; those already started are closed
      */
     public static SequencerNode launch(final SequencerConfig config, final StopListener listener) {
-        return launchAll(List.of(HostedSequencer.leaseTable(config)), UnaryOperator.identity(), listener)
+        return launchAll(List.of(HostedSequencer.leaseTable(config, listener)), UnaryOperator.identity(), listener)
                 .get(0);
     }
 

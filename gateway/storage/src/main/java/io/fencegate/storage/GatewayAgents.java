@@ -129,6 +129,7 @@ public final class GatewayAgents implements AutoCloseable {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
         startOnDisk(journal, appended);
         startKeys();
+
         final ReplaySource source = new ReplaySource(
                         journal, config.journal().directory(), bounds, errors, clock.nanoTime())
                 .of(config.scope().partition());
@@ -215,9 +216,17 @@ public final class GatewayAgents implements AutoCloseable {
                 new SealingAgent(journal), journal::isSealDue, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
         final AgentRunner checkpoints = scheduler.run(
                 new CheckpointAgent(journal, config.journal(), counters::countMissedCheckpoint, errors, clock),
-                new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS));
+                loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and ends it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_END_MS, interrupted -> {}));
+        backgroundRunners.add(() -> counters.logRefusal(true));
+    }
+
+    private IdleStrategy loggingRefusals(final IdleStrategy idle) {
+        return new WorkCountIdleStrategy(workCount -> {
+            counters.logRefusal(false);
+            idle.idle(workCount);
+        });
     }
 
     private void startSync(final SyncAgent sync) {

@@ -12,6 +12,8 @@ import io.fencegate.sequencer.egress.ClientRoutes;
 import io.fencegate.sequencer.egress.EgressPublisher;
 import io.fencegate.sequencer.egress.FloorPublisher;
 import io.fencegate.sequencer.egress.KeyPublisher;
+import java.util.HexFormat;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
@@ -28,6 +30,7 @@ final class AnswerRouter implements LeaseAnswers {
     private final IdentityRouter identities;
     private final SequencerCounters counters;
     private Cluster cluster;
+    private Consumer<String> notices = notice -> {};
     private ClientSession asking;
     private long askingClientId;
 
@@ -146,6 +149,10 @@ final class AnswerRouter implements LeaseAnswers {
             final int offset,
             final int length) {
         final ClientSession session = sessionOf(clientId);
+        notices.accept("revoked a lease: resource=" + name.getStringWithoutLengthUtf8(offset, length)
+                + " revokedToken=" + revokedToken + " holder="
+                + HexFormat.of().toHexDigits(revokedHolder)
+                + " token=" + token + " by=" + HexFormat.of().toHexDigits(clientId));
         counters.onSent(identities.announce(session, revokedHolder, revokedToken)
                 && egress.onRevoked(
                         session, clientId, requestId, token, revokedToken, revokedHolder, name, offset, length));
@@ -196,5 +203,9 @@ final class AnswerRouter implements LeaseAnswers {
         return asking != null && clientId == askingClientId
                 ? asking
                 : cluster.getClientSession(routes.sessionOf(clientId));
+    }
+
+    void notices(final Consumer<String> listener) {
+        notices = listener;
     }
 }

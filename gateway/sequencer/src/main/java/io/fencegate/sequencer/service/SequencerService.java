@@ -35,6 +35,7 @@ import io.fencegate.sequencer.snapshot.SnapshotChannel;
 import io.fencegate.sequencer.snapshot.SnapshotHandler;
 import io.fencegate.sequencer.snapshot.SnapshotPublisher;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
@@ -65,6 +66,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private final SessionLabels labels = new SessionLabels();
     private final IngressAdapter ingress;
     private Cluster cluster;
+    private boolean isLeader;
+    private Consumer<String> notices = notice -> {};
     private LiveKeys restoredKeys = LiveKeys.NONE;
     private boolean restoredFounded;
     private long restoredDigest;
@@ -247,7 +250,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
-        // Who leads decides nothing here.
+        // Who leads decides nothing here but who logs.
+        isLeader = newRole == Cluster.Role.LEADER;
+        notices.accept("changed its role: role=" + newRole);
     }
 
     @Override
@@ -331,5 +336,20 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     private LeaseState state() {
         return new LeaseState(clock, tokens, table);
+    }
+
+    /**
+     * Sets who is told of role changes and revokes. Call it before the service starts.
+     *
+     * @param listener called on the service's thread; must not block
+     */
+    public void notices(final Consumer<String> listener) {
+        notices = listener;
+        // A follower, and a node that replays its log, would repeat the line.
+        answers.notices(notice -> {
+            if (isLeader) {
+                listener.accept(notice);
+            }
+        });
     }
 }

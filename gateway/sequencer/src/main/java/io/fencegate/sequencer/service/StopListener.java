@@ -34,7 +34,7 @@ public interface StopListener {
     void onStopped(int memberId, StopReason reason, String fact, Throwable cause);
 
     /**
-     * Reports start-up progress or a non-fatal error. Does nothing by default.
+     * Reports start-up progress, a role change, a revoke or a non-fatal error. Does nothing by default.
      *
      * @param memberId the node's member ID
      * @param fact a one-line, human-readable message

@@ -15,10 +15,12 @@ final class Refusals {
     private final FenceTable fences;
     private final Recorder recorder;
     private final RefusalLimit limit;
+    private final Tally tally;
     private final RefusedRequest refusal = new RefusedRequest();
     private long nowNs;
 
-    Refusals(final FenceTable fences, final Recorder recorder, final RefusalLimit limit) {
+    Refusals(final FenceTable fences, final Recorder recorder, final RefusalLimit limit, final Tally tally) {
+        this.tally = tally;
         this.fences = fences;
         this.recorder = recorder;
         this.limit = limit;
@@ -78,6 +80,7 @@ final class Refusals {
             return;
         }
         refusal.request(verdict, write.token(), write.sequence(), session.clientId())
+                .payload(write.payloadLength(), write.payloadCrc())
                 .resource(handle, fences.tokenLeast(handle));
         append(session, handle);
     }
@@ -95,5 +98,6 @@ final class Refusals {
 
     private void append(final Session session, final int handle) {
         recorder.appendRefused(refusal.identity(session.identity()).omitted(limit.takeOmitted(handle)));
+        tally.onRefusalJournaled(refusal, fences);
     }
 }

@@ -22,6 +22,8 @@ public final class RefusedRequest {
     private long clientId;
     private long fenceToken;
     private int omitted;
+    private int payloadLength;
+    private int payloadCrc;
 
     RefusedRequest request(final Verdict verdict, final long token, final long sequence, final long clientId) {
         this.verdict = verdict;
@@ -31,6 +33,8 @@ public final class RefusedRequest {
         handle = FenceTable.NO_HANDLE;
         fenceToken = 0;
         omitted = 0;
+        payloadLength = -1;
+        payloadCrc = 0;
         name.wrap(0, 0);
         return this;
     }
@@ -99,5 +103,21 @@ public final class RefusedRequest {
     /** Name of a resource that has no handle. @return a borrowed view of exactly its bytes, else empty */
     public DirectBuffer name() {
         return name;
+    }
+
+    RefusedRequest payload(final int length, final int crc) {
+        payloadLength = length;
+        payloadCrc = crc;
+        return this;
+    }
+
+    /** {@return the length of a refused write, or -1} */
+    public int payloadLength() {
+        return payloadLength;
+    }
+
+    /** {@return the checksum of a refused write} */
+    public int payloadCrc() {
+        return payloadCrc;
     }
 }

@@ -41,7 +41,7 @@ public final class ServingLaw implements LineLaw {
         recorder = parts.recorder();
         synced = parts.synced();
         isDurableOnceSynced = parts.isDurableOnceSynced();
-        refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()));
+        refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), tally);
         final FenceProof proof = new FenceProof(fences, parts.sealer());
         flow = new LineFlow(sessions, parts, proof, refusals, tally);
         outlet = new OpenGate(fences, proof, this::onAnswer, this::onOpenDecided);

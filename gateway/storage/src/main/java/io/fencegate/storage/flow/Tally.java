@@ -1,5 +1,6 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
 
 /** Counts what the line does. Called by the line's thread. */
@@ -30,4 +31,14 @@ public interface Tally {
 
     /** A session was ended because its answers were not taken. */
     void countBlocked();
+
+    /**
+     * A refusal was journaled.
+     *
+     * @param refusal valid during the call
+     * @param fences that name its handle
+     */
+    default void onRefusalJournaled(final RefusedRequest refusal, final FenceTable fences) {
+        // Only a gateway with a log needs it.
+    }
 }

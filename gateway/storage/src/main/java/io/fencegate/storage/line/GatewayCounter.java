@@ -75,7 +75,11 @@ public enum GatewayCounter {
     SESSIONS_MAX(5118, "sessionsMax", false, "limit on established sessions"),
 
     /** Clients that were sent away before they could say anything, of either kind: those with sessions, and replays. */
-    CLIENTS_REFUSED(5119, "clientsRefused", Verdict.SESSION_LIMIT);
+    CLIENTS_REFUSED(5119, "clientsRefused", Verdict.SESSION_LIMIT),
+    /** The gateway's process. */
+    PID(5120, "pid", false, "process id"),
+    /** Shows other processes that the event loop runs. */
+    HEARTBEAT(5121, "heartbeatMs", false, "time of the event loop's last heartbeat");
 
     /** What counts as a long turn, in nanoseconds. */
     static final long TURN_LONG_NS = 1_000_000;

@@ -1,11 +1,14 @@
 package io.fencegate.storage.line;
 
 import io.aeron.Aeron;
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.durability.JournalTally;
+import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.Tally;
 import java.util.EnumMap;
 import java.util.Map;
+import org.agrona.SystemUtil;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
@@ -20,6 +23,7 @@ public final class GatewayCounters implements Tally, JournalTally {
     private final AtomicCounter[] answers;
     private final AtomicCounter payloadBytes;
     private final AtomicCounter turnLongest;
+    private final RefusalLog refusalLog = new RefusalLog();
 
     /**
      * Allocates the counters in the media driver's file. Before the agents start.
@@ -46,6 +50,8 @@ public final class GatewayCounters implements Tally, JournalTally {
         answers = countersByVerdict.get(GatewayCounter.ANSWERS);
         payloadBytes = counters.get(GatewayCounter.PAYLOAD_BYTES);
         turnLongest = counters.get(GatewayCounter.TURN_LONGEST);
+        set(GatewayCounter.PID, SystemUtil.getPid());
+        heartbeat(System.currentTimeMillis());
     }
 
     /** Each at the code of its verdict. */
@@ -186,5 +192,23 @@ public final class GatewayCounters implements Tally, JournalTally {
 
     private void set(final GatewayCounter counter, final long value) {
         counters.get(counter).setRelease(value);
+    }
+
+    void heartbeat(final long epochMs) {
+        set(GatewayCounter.HEARTBEAT, epochMs);
+    }
+
+    @Override
+    public void onRefusalJournaled(final RefusedRequest refusal, final FenceTable fences) {
+        refusalLog.offer(refusal, fences);
+    }
+
+    /**
+     * Logs a refusal, if one waits. Any thread but the event loop's.
+     *
+     * @param isClosing whether to ignore the rate limit
+     */
+    public void logRefusal(final boolean isClosing) {
+        refusalLog.poll(isClosing);
     }
 }

@@ -232,7 +232,9 @@ public final class LineAgent implements Agent {
         if (!duty.isTendingDue()) {
             return 0;
         }
-        epochOffsetNs = epochClock.time() * NANOS_PER_MILLI - nowNs;
+        final long epochMs = epochClock.time();
+        epochOffsetNs = epochMs * NANOS_PER_MILLI - nowNs;
+        counters.heartbeat(epochMs);
         return duty.tendSessions();
     }
 }

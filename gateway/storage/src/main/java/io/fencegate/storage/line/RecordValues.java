@@ -56,6 +56,6 @@ public final class RecordValues {
         } else {
             refusal.resource(refused.handle(), refused.fenceToken());
         }
-        return refusal.omitted(refused.omitted());
+        return refusal.omitted(refused.omitted()).payload(refused.payloadLength(), refused.payloadCrc());
     }
 }
