@@ -1,6 +1,8 @@
 package io.fencegate.app;
 
 import io.fencegate.app.audit.AuditCommand;
+import io.fencegate.app.backup.BackupCommand;
+import io.fencegate.app.backup.RestoreCommand;
 import io.fencegate.app.calls.AccessCommand;
 import io.fencegate.app.calls.DeleteCommand;
 import io.fencegate.app.calls.KeysCommand;
@@ -37,8 +39,10 @@ import io.fencegate.app.roles.GatewayCommand;
 import io.fencegate.app.roles.KeygenCommand;
 import io.fencegate.app.roles.SequencerCommand;
 import io.fencegate.app.roles.UpCommand;
+import io.fencegate.app.stat.HealthCommand;
 import io.fencegate.app.stat.StatCommand;
 import io.fencegate.app.stat.StatusCommand;
+import io.fencegate.app.timeline.TimelineCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -141,7 +145,11 @@ public final class Fencegate extends Program {
         commands.put("leases", LeasesCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("stat", StatCommand::new);
+        commands.put("health", HealthCommand::new);
         commands.put("audit", AuditCommand::new);
+        commands.put("timeline", TimelineCommand::new);
+        commands.put("backup", BackupCommand::new);
+        commands.put("restore", RestoreCommand::new);
         commands.put(
                 "journal",
                 terminal -> new CommandLine(new JournalCommand())

@@ -137,17 +137,26 @@ class AuditTest implements RecoveryHandler {
                 List.of(
                         alice,
                         alice,
-                        ",\"fenceTokenText\":\"8\",\"label\":\"007\",\"principal\":\"bob\"}",
+                        ",\"fenceTokenText\":\"8\",\"label\":\"007\",\"principal\":\"bob\""
+                                + ",\"fenceLabel\":\"=a,1\",\"fencePrincipal\":\"@alice\"}",
                         "}",
                         "}",
                         host,
                         host),
                 lineEnds("\"tokenText\":\"\\d+\"", "--json", "--from", "7"));
         assertEquals(
-                List.of("fenceTokenText,label,principal", ",\"'=a,1\",'@alice", ",\"'=a,1\",'@alice", "'8,007,bob"),
+                List.of(
+                        "fenceTokenText,label,principal,payloadCrc,fenceLabel,fencePrincipal",
+                        ",\"'=a,1\",'@alice,,,",
+                        ",\"'=a,1\",'@alice,,,",
+                        "'8,007,bob,,\"'=a,1\",'@alice"),
                 lineEnds(",(tokenText|'\\d+),", "--format", "csv", "--from", "7", "--to", "9"));
         assertEquals(
-                List.of("label|principal", "=a,1|@alice", "=a,1|@alice", "007|bob"),
+                List.of(
+                        "label|principal|payloadCrc|fenceLabel|fencePrincipal",
+                        "=a,1|@alice",
+                        "=a,1|@alice",
+                        "007|bob|=a,1|@alice"),
                 lineEnds(" (?=label|=a|007 )", "--from", "7", "--to", "9").stream()
                         .map(end -> end.replaceAll(" +", "|"))
                         .toList());
@@ -170,9 +179,9 @@ class AuditTest implements RecoveryHandler {
     void printsWhatIsAskedFor() {
         assertEquals(
                 List.of(
-                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText,label,principal",
-                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,,,",
-                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7,,"),
+                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText,label,principal,payloadCrc,fenceLabel,fencePrincipal",
+                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,,,,,,",
+                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7,,,,,"),
                 audit(0, "--format", "csv", "--from", "3", "--to", "4")
                         .out()
                         .lines()

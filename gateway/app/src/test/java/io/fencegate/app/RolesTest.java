@@ -50,7 +50,7 @@ class RolesTest {
             assertEquals(6, gateway.awaitExit(), gateway.err());
             assertTrue(gateway.err()
                     .lines()
-                    .anyMatch(line -> line.startsWith("fencegate: stopped: the media driver stopped")
+                    .anyMatch(line -> line.contains("Z ERROR fencegate: stopped: the media driver stopped")
                             && line.contains("exit=6")));
             assertFalse(gateway.err().contains("\tat "), gateway.err());
         }

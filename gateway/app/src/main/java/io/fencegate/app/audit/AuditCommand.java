@@ -9,19 +9,23 @@ import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.journal.JournalChoice;
 import io.fencegate.app.launch.Lifetime;
+import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.Replay;
+import io.fencegate.journal.TimeSearch.Positions;
 import io.fencegate.journal.recovery.Cut;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView.Kind;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -85,6 +89,9 @@ public final class AuditCommand implements Callable<Integer> {
             description = "Last position to include. Default: the end of the journal.")
     private Long to;
 
+    @Mixin
+    private TimeOptions times;
+
     @Option(names = "--incidents", description = "Print only refused requests and gateway starts.")
     private boolean incidents;
 
@@ -135,6 +142,12 @@ public final class AuditCommand implements Callable<Integer> {
                     "--hash and --against cannot be combined with --verify, --resource, --incidents or"
                             + " --follow; run separate commands");
         }
+        times.parse();
+        if (times.isGiven() && (against != null || hash) || times.hasEnd() && follow) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a hash cannot be limited by time, and --follow not by --until; use --from and --to");
+        }
         if (verify && follow) {
             throw new CommandException(
                     ExitCode.USAGE, "--verify cannot be combined with --follow; run separate commands");
@@ -151,7 +164,7 @@ public final class AuditCommand implements Callable<Integer> {
                 tell(hashOf(journal, from, last()));
                 return ExitCode.DONE.code();
             }
-            if (!verify || resource != null || from > 1 || to != null || incidents) {
+            if (!verify || resource != null || from > 1 || to != null || incidents || times.isGiven()) {
                 printRows(journal);
             }
             return (verify ? printReport(journal) : ExitCode.DONE).code();
@@ -173,16 +186,25 @@ public final class AuditCommand implements Callable<Integer> {
 
     private void printRows(final Path journal) {
         final RowPrinter rows = new RowPrinter(terminal, format);
-        printRows(journal, Math.max(1, from), rows);
+        final Optional<Positions> positions = times.positions(journal)
+                .filter(found -> found.first() <= last() && found.last() >= from)
+                .map(found -> new Positions(Math.max(from, found.first()), Math.min(last(), found.last())));
+        positions.ifPresent(found -> printRows(journal, found.first(), found.last(), rows));
+        if (times.isGiven() && rows.isEmpty() && !follow) {
+            rows.flush();
+            terminal.say("no matching record is in the time range:" + times.describe());
+        }
     }
 
-    private void printRows(final Path journal, final long first, final RowPrinter rows) {
-        final Replay replay = Replay.of(journal).positions(first, last());
+    private void printRows(final Path journal, final long first, final long last, final RowPrinter rows) {
+        // Times are compared here, so that the fences before --since are seen too.
+        final Replay replay = Replay.of(journal).positions(first, last);
+        rows.earlier(new EarlierFences(journal, first, copy));
         if (resource != null) {
             replay.resource(resource);
         }
         if (incidents) {
-            replay.kinds(Kind.REQUEST_REFUSED, Kind.GENERATION_STARTED);
+            replay.kinds(Kind.REQUEST_REFUSED, Kind.GENERATION_STARTED, Kind.FENCE_RAISED);
         }
         if (copy) {
             replay.copy();
@@ -191,7 +213,13 @@ public final class AuditCommand implements Callable<Integer> {
             if (first < reader.positionFirst()) {
                 terminal.say("retention removed earlier records: positionFirst=" + reader.positionFirst());
             }
-            final RecordHandler handler = record -> rows.add(record, reader.resource(record));
+            final RecordHandler handler = record -> {
+                if (times.contains(record.timestampNs()) && !(incidents && record.kind() == Kind.FENCE_RAISED)) {
+                    rows.add(record, reader.resource(record));
+                } else {
+                    rows.skip(record);
+                }
+            };
             readAll(reader, handler, rows);
             if (follow) {
                 follow(reader, handler, rows);
@@ -200,8 +228,8 @@ public final class AuditCommand implements Callable<Integer> {
             }
         } catch (final JournalTrimmedException overtaken) {
             terminal.say(overtaken.getMessage());
-            if (overtaken.positionFirst() <= last()) {
-                printRows(journal, overtaken.positionFirst(), rows);
+            if (overtaken.positionFirst() <= last) {
+                printRows(journal, overtaken.positionFirst(), last, rows);
             }
         }
     }
@@ -289,6 +317,13 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private ExitCode printReport(final Path journal) {
+        try {
+            JournalBackup.checkManifest(journal);
+        } catch (final IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        } catch (final JournalCorruptException broken) {
+            throw new CommandException(ExitCode.VIOLATION, broken.reason() + ": file=" + broken.file());
+        }
         final JournalReport report = shown(
                 "verifying the journal: dir=" + journal,
                 () -> copy ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));

@@ -37,7 +37,10 @@ enum Column {
     /** Label of the client that raised the fence or was refused; on a write, that of its fence. */
     LABEL("label", -24, false),
     /** Login name of the same client. */
-    PRINCIPAL("principal", -9, false);
+    PRINCIPAL("principal", -9, false),
+    PAYLOAD_CRC("payloadCrc", -10, false),
+    FENCE_LABEL("fenceLabel", -24, false),
+    FENCE_PRINCIPAL("fencePrincipal", -14, false);
 
     private final String word;
     private final int width;

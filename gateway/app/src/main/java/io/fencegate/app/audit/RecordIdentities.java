@@ -14,15 +14,12 @@ import org.agrona.collections.Int2ObjectHashMap;
  * <p>Not thread-safe.
  */
 final class RecordIdentities {
-    private static final Identity NONE = new Identity("", "");
+    static final Identity NONE = new Identity("", "");
     private static final int PAGE_LENGTH = 1024;
     private static final int SHARED_MAX = 4096;
 
     private final Int2ObjectHashMap<Page> pages = new Int2ObjectHashMap<>();
     private final Map<Identity, Identity> shared = new HashMap<>();
-
-    /** The texts as the journal has them; empty where unknown. */
-    record Identity(String label, String principal) {}
 
     /** The latest fences of consecutive handles. */
     private static final class Page {
@@ -34,7 +31,7 @@ final class RecordIdentities {
     Identity next(final RecordView record) {
         return switch (record.kind()) {
             case FENCE_RAISED -> remember(record);
-            case WRITE_ACCEPTED -> ofFence(record);
+            case WRITE_ACCEPTED -> ofFence(record.handle(), record.token());
             default -> storedIn(record);
         };
     }
@@ -56,10 +53,16 @@ final class RecordIdentities {
     }
 
     /** The token is compared because retention may have removed a later fence before it was read. */
-    private Identity ofFence(final RecordView write) {
-        final Page page = pages.get(Math.floorDiv(write.handle(), PAGE_LENGTH));
-        final int slot = Math.floorMod(write.handle(), PAGE_LENGTH);
-        final boolean isKnown = page != null && page.identities[slot] != null && page.tokens[slot] == write.token();
+    Identity ofFence(final int handle, final long token) {
+        final Page page = pages.get(Math.floorDiv(handle, PAGE_LENGTH));
+        final int slot = Math.floorMod(handle, PAGE_LENGTH);
+        final boolean isKnown = page != null && page.identities[slot] != null && page.tokens[slot] == token;
         return isKnown ? page.identities[slot] : NONE;
+    }
+
+    /** Returns whether any fence of the handle has been seen. */
+    boolean hasFence(final int handle) {
+        final Page page = pages.get(Math.floorDiv(handle, PAGE_LENGTH));
+        return page != null && page.identities[Math.floorMod(handle, PAGE_LENGTH)] != null;
     }
 }

@@ -24,6 +24,8 @@ final class RowPrinter {
     private final RowFormat format;
     private long second = Long.MIN_VALUE;
     private String secondText;
+    private EarlierFences earlier;
+    private boolean isEmpty = true;
 
     RowPrinter(final Terminal terminal, final RowFormat format) {
         this.terminal = terminal;
@@ -55,21 +57,51 @@ final class RowPrinter {
         cell(Column.VERDICT, verdict(record));
         cell(Column.CLIENT_ID, hasClient ? HEX.toHexDigits(record.clientId()) : "");
         cell(Column.FENCE_TOKEN, fenceToken);
-        cell(
-                Column.LENGTH,
-                kind == RecordView.Kind.WRITE_ACCEPTED
-                        ? Integer.toString(record.bytes().capacity())
-                        : "");
+        cell(Column.LENGTH, length(record));
         cell(Column.OMITTED, number(record.omitted()));
         cell(Column.TOKEN_TEXT, token);
         cell(Column.FENCE_TOKEN_TEXT, fenceToken);
-        final RecordIdentities.Identity identity = identities.next(record);
+        final Identity identity = identities.next(record);
         cell(Column.LABEL, identity.label());
         cell(Column.PRINCIPAL, identity.principal());
+        cell(Column.PAYLOAD_CRC, record.refusedLength() < 0 ? "" : HEX.toHexDigits(record.refusedCrc()));
+        final Identity holder = holderOfFence(record);
+        cell(Column.FENCE_LABEL, holder.label());
+        cell(Column.FENCE_PRINCIPAL, holder.principal());
         format.end(rows);
+        isEmpty = false;
         if (rows.length() >= ROWS_LENGTH) {
             flush();
         }
+    }
+
+    /** Notes a record that is not printed. */
+    void skip(final RecordView record) {
+        identities.next(record);
+    }
+
+    /** Sets where the fences before the first record are looked up. */
+    void earlier(final EarlierFences fences) {
+        earlier = fences;
+    }
+
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
+    private Identity holderOfFence(final RecordView record) {
+        if (record.fenceToken() == 0 || record.handle() == RecordView.NO_HANDLE) {
+            return RecordIdentities.NONE;
+        }
+        return identities.hasFence(record.handle()) || earlier == null
+                ? identities.ofFence(record.handle(), record.fenceToken())
+                : earlier.of(record.handle(), record.fenceToken());
+    }
+
+    private static String length(final RecordView record) {
+        final int length =
+                record.kind() == RecordView.Kind.WRITE_ACCEPTED ? record.bytes().capacity() : record.refusedLength();
+        return length < 0 ? "" : Integer.toString(length);
     }
 
     private void cell(final Column column, final String text) {

@@ -90,6 +90,18 @@ public abstract class CallCommand implements Callable<Integer> {
             return ExitCode.DONE.code();
         }
         prepare();
+        return run(configuration, options.directory(terminal));
+    }
+
+    /**
+     * Connects and calls {@link #ask}. A command that does not always need a connection overrides this.
+     *
+     * @param settings to connect with
+     * @param directory the data directory
+     * @return the exit code
+     */
+    protected int run(final Configuration settings, final Path directory) {
+        configuration = settings;
         final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
         requireEndpoints();
         progress = Progress.begin(terminal, waitingFor());

@@ -1,6 +1,7 @@
 package io.fencegate.app.cli;
 
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -39,5 +40,16 @@ public final class Aside {
      */
     public static void say(final Runnable saying) {
         VOICE.execute(saying);
+    }
+
+    /** Waits up to a second for the messages that are queued. */
+    static void flush() {
+        final CountDownLatch written = new CountDownLatch(1);
+        VOICE.execute(written::countDown);
+        try {
+            written.await(1, TimeUnit.SECONDS);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

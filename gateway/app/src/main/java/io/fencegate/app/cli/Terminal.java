@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.slf4j.event.Level;
 
 /**
  * What a command sees of the world around it: data goes to {@code out}, messages go to {@code err}.
@@ -89,8 +90,7 @@ public record Terminal(
      * @param message a sentence
      */
     public void say(final String message) {
-        err.println("fencegate: " + message);
-        err.flush();
+        ServerLog.write(err, Level.INFO, message);
     }
 
     /**

@@ -363,6 +363,13 @@ public final class Settings {
                     + " a crash (kill -9), but not power loss. disk: power loss too."
                     + " A node started with --node always syncs to disk.");
 
+    /** Format of a server's log. */
+    public static final Setting<LogFormat> LOG_FORMAT = new Setting<>(
+            "log.format",
+            "text",
+            Readers.choice(LogFormat.class),
+            "Format of a server's log on standard error: text, or json with one object for each line.");
+
     /** Media driver of a client. */
     public static final Setting<Optional<Path>> CLIENT_AERON_DIRECTORY = new Setting<>(
             "client.aeron.directory",
@@ -524,6 +531,7 @@ public final class Settings {
                 SEQUENCER_CORES,
                 SEQUENCER_IDLE,
                 SEQUENCER_DURABILITY,
+                LOG_FORMAT,
                 CLIENT_AERON_DIRECTORY,
                 CLIENT_SEQUENCER_ENDPOINTS,
                 CLIENT_SEQUENCER_EGRESS,

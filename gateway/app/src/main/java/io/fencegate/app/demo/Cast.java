@@ -45,8 +45,8 @@ final class Cast {
     void enter(final String storage) {
         final String aeronDirectory = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
         final String endpoints = sequencer.endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        clientA = stage.startActor("client A", DemoClient.class, aeronDirectory, endpoints, storage);
-        clientB = stage.startActor("client B", DemoClient.class, aeronDirectory, endpoints, storage);
+        clientA = stage.startActor("client A", DemoClient.class, aeronDirectory, endpoints, storage, "client A");
+        clientB = stage.startActor("client B", DemoClient.class, aeronDirectory, endpoints, storage, "client B");
         timeline.tell(
                 "clients",
                 "A pid=" + clientA.process().pid() + " clientId="

@@ -35,13 +35,14 @@ public final class DemoClient {
      * Serves the story until standard input ends.
      *
      * @param args the media driver's directory, the sequencer's endpoints, and either the gateway's channel or the
-     *     port of a naive storage
+     *     port of a naive storage; then optionally a label
      * @throws IOException if the storage is not there
      * @throws InterruptedException if the process is to end
      */
     public static void main(final String[] args) throws IOException, InterruptedException {
         final boolean isFenced = args[2].startsWith("aeron:");
         ClientConfig config = ClientConfig.of(args[0]).withSequencer(args[1]);
+        config = args.length > 3 ? config.withLabel(args[3]) : config;
         config = isFenced ? config.withGateway(args[2]) : config;
         final long callTimeoutNs = TimeUnit.SECONDS.toNanos(30);
         config = config.withTimeouts(callTimeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS, callTimeoutNs);

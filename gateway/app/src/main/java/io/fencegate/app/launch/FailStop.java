@@ -2,7 +2,9 @@ package io.fencegate.app.launch;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.ServerLog;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.event.Level;
 
 /**
  * Stops this process at once when what should be impossible has happened: no thread runs on, no hook writes to a
@@ -31,9 +33,10 @@ public final class FailStop {
     public static void stop(final ExitCode exitCode, final String where, final Throwable failure) {
         if (STOPPED.compareAndSet(false, true)) {
             try {
-                System.err.println(
-                        "fencegate: stopped: " + where + " exit=" + exitCode.code() + " " + Failures.describe(failure));
-                System.err.flush();
+                ServerLog.write(
+                        Level.ERROR,
+                        "stopped: " + where + " exit=" + exitCode.code() + " " + Failures.describe(failure));
+
             } finally {
                 Runtime.getRuntime().halt(exitCode.code());
             }

@@ -1,9 +1,9 @@
 package io.fencegate.app.launch;
 
-import io.fencegate.app.cli.Aside;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.ServerLog;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.slf4j.event.Level;
 
 /**
  * Starts the members of a replicated gateway: all of them in this process, or one.
@@ -224,7 +225,7 @@ public final class GatewayMembers {
 
         @Override
         public void onProgress(final int member, final String message) {
-            Aside.say(() -> System.err.println("fencegate: gateway: " + message));
+            ServerLog.writeLater(Level.INFO, "gateway: " + message);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.fencegate.app.launch;
 
-import io.fencegate.app.cli.Aside;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.ServerLog;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
@@ -42,6 +42,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.event.Level;
 
 /**
  * The sequencer of a system: all nodes in this process, or one of them.
@@ -336,7 +337,7 @@ public final class Sequencers {
 
         @Override
         public void onProgress(final int member, final String fact) {
-            Aside.say(() -> System.err.println("fencegate: sequencer: " + fact));
+            ServerLog.writeLater(Level.INFO, "sequencer: " + fact);
         }
     }
 }

@@ -1,18 +1,23 @@
 package io.fencegate.app.roles;
 
+import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
+import io.fencegate.app.cli.ServerLog;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.LogFormat;
+import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Endpoints;
 import io.fencegate.app.launch.Lifetime;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.slf4j.event.Level;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -52,6 +57,23 @@ public abstract class RoleCommand implements Callable<Integer> {
     }
 
     private int execute(final Configuration configuration) {
+        final LogFormat format = configuration.get(Settings.LOG_FORMAT);
+        final ServerLog log = ServerLog.open(terminal.err(), format);
+        try {
+            run(configuration);
+            return ExitCode.DONE.code();
+        } catch (final CommandException failed) {
+            if (format == LogFormat.TEXT || output.json()) {
+                throw failed;
+            }
+            ServerLog.write(Level.ERROR, failed.getMessage());
+            return failed.exitCode().code();
+        } finally {
+            log.close();
+        }
+    }
+
+    private void run(final Configuration configuration) {
         try (Lifetime lifetime = Lifetime.begin();
                 Assembly assembly = new Assembly(lifetime::isOver)) {
             if (attached) {
@@ -59,7 +81,7 @@ public abstract class RoleCommand implements Callable<Integer> {
             }
             serve(lifetime, configuration, assembly);
         }
-        return ExitCode.DONE.code();
+        ServerLog.writeLater(Level.INFO, role + " has stopped");
     }
 
     /**
@@ -92,6 +114,7 @@ public abstract class RoleCommand implements Callable<Integer> {
         try {
             ready(launched(configuration, assembly));
             lifetime.await();
+            ServerLog.writeLater(Level.INFO, role + " is stopping");
         } catch (final Assembly.EndedException ended) {
             terminal.say(role + " was stopped during start-up");
         }

@@ -13,10 +13,10 @@ import java.nio.file.AccessMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
@@ -54,13 +54,6 @@ final class CountersFile implements AutoCloseable {
          */
         void onError(long count, String error);
     }
-
-    private static final long DRIVER_TIMEOUT_MS = 10_000;
-
-    /** A driver writes a heartbeat every second. */
-    private static final long WATCH_NS = TimeUnit.MILLISECONDS.toNanos(2500);
-
-    private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final MappedByteBuffer mapped;
     private final CountersReader counters;
@@ -124,22 +117,7 @@ final class CountersFile implements AutoCloseable {
         CncFileDescriptor.checkVersion(version);
         final ManyToOneRingBuffer commands =
                 new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(mapped, metaData));
-        final long heartbeatMs = commands.consumerHeartbeatTime();
-        if (Math.abs(System.currentTimeMillis() - heartbeatMs) <= DRIVER_TIMEOUT_MS) {
-            return true;
-        }
-        if (heartbeatMs <= 0
-                || ProcessHandle.of(CncFileDescriptor.pid(metaData)).isEmpty()) {
-            return false;
-        }
-        final long deadlineNs = System.nanoTime() + WATCH_NS;
-        while (commands.consumerHeartbeatTime() == heartbeatMs) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(WATCH_INTERVAL_NS);
-        }
-        return commands.consumerHeartbeatTime() > 0;
+        return Heartbeat.isAlive(CncFileDescriptor.pid(metaData), commands::consumerHeartbeatTime);
     }
 
     /** The driver's process. @return its id */
@@ -176,5 +154,12 @@ final class CountersFile implements AutoCloseable {
     @Override
     public void close() {
         BufferUtil.free(mapped);
+    }
+
+    /** Returns a reader of the last counter of a type, which reads 0 if there is none. Valid until the close. */
+    LongSupplier counter(final int typeId) {
+        final MutableInteger found = new MutableInteger(CountersReader.NULL_COUNTER_ID);
+        counters.forEach((counterId, type, key, label) -> found.set(type == typeId ? counterId : found.get()));
+        return () -> found.get() == CountersReader.NULL_COUNTER_ID ? 0 : counters.getCounterValue(found.get());
     }
 }

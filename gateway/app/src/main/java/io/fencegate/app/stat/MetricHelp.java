@@ -10,6 +10,8 @@ final class MetricHelp {
 
     static String of(final String role, final String counter) {
         return switch (counter) {
+            case "up" -> "1 while the server runs, otherwise 0.";
+            case "ready" -> "1 while the server is ready, otherwise 0.";
             case "pid" -> "Process id.";
             case "errorLog" -> "Occurrences of each distinct error in the error log.";
             default ->

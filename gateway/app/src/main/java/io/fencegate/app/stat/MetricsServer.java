@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * Serves the counters of what runs here to Prometheus: each scrape reads the mapped files anew.
@@ -37,21 +36,24 @@ final class MetricsServer implements AutoCloseable {
     }
 
     /**
-     * Begins to serve {@code /metrics}.
+     * Begins to serve {@code /metrics} and {@code /health}.
      *
      * @param address to listen at; port 0: any free one
-     * @param roles reads what runs, called by each scrape
+     * @param check reads what runs, for each request
      * @return the server
      * @throws IOException if the address cannot be listened at
      */
-    static MetricsServer start(final InetSocketAddress address, final Supplier<List<RoleStat>> roles)
-            throws IOException {
+    static MetricsServer start(final InetSocketAddress address, final HealthCheck check) throws IOException {
         final PrometheusRegistry registry = new PrometheusRegistry();
-        registry.register((MultiCollector) () -> snapshots(roles.get()));
+        registry.register((MultiCollector) () -> {
+            final List<RoleStat> roles = check.read();
+            return snapshots(roles, check.judge(roles));
+        });
         return new MetricsServer(HTTPServer.builder()
                 .inetAddress(address.getAddress())
                 .port(address.getPort())
                 .registry(registry)
+                .defaultHandler(new HealthHandler(check))
                 .buildAndStart());
     }
 
@@ -65,7 +67,7 @@ final class MetricsServer implements AutoCloseable {
         server.close();
     }
 
-    private static MetricSnapshots snapshots(final List<RoleStat> roles) {
+    private static MetricSnapshots snapshots(final List<RoleStat> roles, final List<RoleHealth> servers) {
         final Map<String, List<InfoDataPointSnapshot>> infos = new TreeMap<>();
         final Map<String, List<CounterDataPointSnapshot>> counters = new TreeMap<>();
         final Map<String, List<GaugeDataPointSnapshot>> gauges = new TreeMap<>();
@@ -91,7 +93,15 @@ final class MetricsServer implements AutoCloseable {
             }
             points(infos, PREFIX + role.role()).add(new InfoDataPointSnapshot(texts));
         }
-        final MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
+        for (final RoleHealth server : servers) {
+            final Labels labels = server.name().isEmpty() ? Labels.EMPTY : Labels.of("name", server.name());
+            Map.of("up", server.isLive(), "ready", server.isReady()).forEach((gauge, isSet) -> {
+                final String name = PREFIX + server.role() + "_" + gauge;
+                help.put(name, MetricHelp.of(server.role(), gauge));
+                points(gauges, name).add(new GaugeDataPointSnapshot(isSet ? 1 : 0, labels, null));
+            });
+        }
+        MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
         infos.forEach((name, points) ->
                 snapshots.metricSnapshot(new InfoSnapshot(new MetricMetadata(name, MetricHelp.INFO), points)));
         counters.forEach((name, points) ->

@@ -211,4 +211,12 @@ final class RoleStat {
         });
         return json;
     }
+
+    /** Returns a copy whose name begins with a partition's. */
+    RoleStat inPartition(final int index) {
+        final RoleStat copy = new RoleStat(role, "partition" + index + (name.isEmpty() ? "" : "/" + name));
+        copy.values.putAll(values);
+        copy.rising.addAll(rising);
+        return copy;
+    }
 }

@@ -8,6 +8,7 @@ import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.SharedMemory;
 import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.storage.GatewayErrors;
@@ -42,6 +43,7 @@ final class RunningRoles {
     private final Path driver;
     private final List<Path> nodes;
     private final List<Path> members;
+    private final List<RunningRoles> partitions = new ArrayList<>();
 
     private RunningRoles(final Path driver, final List<Path> nodes, final List<Path> members) {
         this.members = members;
@@ -57,14 +59,25 @@ final class RunningRoles {
      * @return where to look
      */
     static RunningRoles of(final Configuration configuration, final Path directory) {
-        return new RunningRoles(
-                configuration
-                        .get(Settings.CLIENT_AERON_DIRECTORY)
-                        .orElseGet(() -> Drivers.directory(configuration, directory)),
+        final Path driver = configuration
+                .get(Settings.CLIENT_AERON_DIRECTORY)
+                .orElseGet(() -> Drivers.directory(configuration, directory));
+        final RunningRoles roles = new RunningRoles(
+                driver,
                 SharedMemory.of(configuration).nodes(StateDirectory.sequencer(directory)),
-                IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
-                        .mapToObj(id -> SharedMemory.of(configuration).gatewayMember(directory, id))
-                        .toList());
+                members(configuration, directory));
+        for (int index = 0; index < PartitionDirectories.countOf(directory); index++) {
+            final Path own = PartitionDirectories.of(directory, index);
+            roles.partitions.add(
+                    new RunningRoles(Drivers.directory(configuration, own), List.of(), members(configuration, own)));
+        }
+        return roles;
+    }
+
+    private static List<Path> members(final Configuration configuration, final Path directory) {
+        return IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
+                .mapToObj(id -> SharedMemory.of(configuration).gatewayMember(directory, id))
+                .toList();
     }
 
     /**
@@ -79,6 +92,11 @@ final class RunningRoles {
         for (int id = 0; id < members.size(); id++) {
             if (roles.isEmpty() || Files.isExecutable(members.get(id))) {
                 readMember(id, roles);
+            }
+        }
+        for (int index = 0; index < partitions.size(); index++) {
+            for (final RoleStat role : partitions.get(index).read()) {
+                roles.add(role.inPartition(index));
             }
         }
         // A group that shares the gateway's driver has no access to the nodes.
@@ -161,8 +179,13 @@ final class RunningRoles {
                     driver,
                     (count, first, last, error) -> gateway.add("errorLog", CountersFile.firstLine(error), count));
             gateway.rises("errorLog");
+            // A killed gateway's counters stay until its driver times it out. An older gateway has no heartbeat.
+            final long pid = gateway.number("pid", 0);
+            if (pid != 0 && !Heartbeat.isAlive(pid, counters.counter(GatewayCounter.HEARTBEAT.typeId()))) {
+                gateway.put("state", RoleHealth.GONE);
+            }
             if (gateway.text("state").equals("-") && !gateway.text("errorLog").equals("-")) {
-                gateway.put("state", "GONE");
+                gateway.put("state", RoleHealth.GONE);
             }
             if (!gateway.text("state").equals("-")) {
                 roles.add(gateway);
@@ -175,6 +198,9 @@ final class RunningRoles {
 
     private static void put(
             final RoleStat gateway, final GatewayCounter counter, final String label, final long value) {
+        if (counter == GatewayCounter.HEARTBEAT) {
+            return;
+        }
         if (counter.isRising()) {
             gateway.rises(counter.title());
         }

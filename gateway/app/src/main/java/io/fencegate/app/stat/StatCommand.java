@@ -41,7 +41,6 @@ public final class StatCommand implements Callable<Integer> {
     private static final String ROW = "%-16s  %-40s  %24s";
     private static final Pattern ADDRESS = Pattern.compile("(?:(.+):)?(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
-    private static final List<String> ROLES = List.of("gateway", "driver", "sequencer");
 
     private final Terminal terminal;
 
@@ -60,8 +59,9 @@ public final class StatCommand implements Callable<Integer> {
     @Option(
             names = "--metrics",
             paramLabel = "[HOST:]PORT",
-            description = "Serve the counters to Prometheus at /metrics until Ctrl-C, instead of printing"
-                    + " them. HOST defaults to localhost.")
+            description =
+                    "Serve the counters to Prometheus at /metrics, and health checks at /health, until Ctrl-C, instead of printing"
+                            + " them. HOST defaults to localhost.")
     private String metrics;
 
     /**
@@ -75,13 +75,10 @@ public final class StatCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (role != null && !ROLES.contains(role)) {
-            throw new CommandException(
-                    ExitCode.USAGE, "no such role: " + role + "; expected one of " + String.join(", ", ROLES));
-        }
+        requireRole(role);
         return metrics == null
                 ? options.run(terminal, this::read, this::print)
-                : options.serve(terminal, this::read, address(metrics));
+                : options.serve(terminal, role, address(metrics));
     }
 
     private static InetSocketAddress address(final String text) {
@@ -114,5 +111,13 @@ public final class StatCommand implements Callable<Integer> {
             found.lines(zeros).forEach((counter, value) -> terminal.print(String.format(ROW, who, counter, value)));
         }
         return ExitCode.DONE;
+    }
+
+    static void requireRole(final String role) {
+        if (role != null && !HealthCheck.ROLES.contains(role)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "no such role: " + role + "; expected one of " + String.join(", ", HealthCheck.ROLES));
+        }
     }
 }

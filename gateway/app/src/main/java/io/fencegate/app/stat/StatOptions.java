@@ -56,7 +56,7 @@ final class StatOptions {
             final Function<RunningRoles, List<RoleStat>> reader,
             final Function<List<RoleStat>, ExitCode> printer) {
         final Path directory = configuration.directory(terminal);
-        final Configuration settings = settings(terminal, directory);
+        final Configuration settings = settings(configuration, terminal, directory);
         if (configuration.printOnly()) {
             ConfigurationOptions.print(settings, terminal, output.json());
             return ExitCode.DONE.code();
@@ -80,24 +80,20 @@ final class StatOptions {
      * Serves to Prometheus until Ctrl-C, whatever runs meanwhile.
      *
      * @param terminal that hears where
-     * @param reader what to read
+     * @param role to serve, or null for all
      * @param address to listen at
      * @return exit code of the process
      * @throws CommandException USAGE if it cannot listen there, or reads are also to be printed
      */
-    int serve(
-            final Terminal terminal,
-            final Function<RunningRoles, List<RoleStat>> reader,
-            final InetSocketAddress address) {
+    int serve(final Terminal terminal, final String role, final InetSocketAddress address) {
         if (interval != null || output.json() || configuration.printOnly()) {
             throw new CommandException(
                     ExitCode.USAGE, "--metrics cannot be combined with --watch, --json or --print-config");
         }
         final Path directory = configuration.directory(terminal);
-        final Configuration settings = settings(terminal, directory);
+        final Configuration settings = settings(configuration, terminal, directory);
         try (Lifetime lifetime = Lifetime.begin();
-                MetricsServer server =
-                        MetricsServer.start(address, () -> reader.apply(RunningRoles.of(settings, directory)))) {
+                MetricsServer server = MetricsServer.start(address, HealthCheck.of(settings, directory, role))) {
             terminal.say("serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
             lifetime.await();
         } catch (final IOException unusable) {
@@ -109,7 +105,8 @@ final class StatOptions {
         return ExitCode.DONE.code();
     }
 
-    private Configuration settings(final Terminal terminal, final Path directory) {
+    static Configuration settings(
+            final ConfigurationOptions configuration, final Terminal terminal, final Path directory) {
         final Path endpoints = StateDirectory.endpointsFile(directory);
         return configuration.read(
                 terminal, Files.isRegularFile(endpoints) ? List.of(Source.file(endpoints)) : List.of(), Map.of());

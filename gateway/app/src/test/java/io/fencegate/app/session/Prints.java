@@ -9,8 +9,8 @@ final class Prints {
     static final String LEFT_OUT = "...";
 
     /** What is said only when a machine is slow. */
-    private static final Pattern IMPATIENT =
-            Pattern.compile("fencegate: (waiting for|\\w+ is still starting|the lease may expire soon).*");
+    private static final Pattern IMPATIENT = Pattern.compile(
+            "(\\S+Z INFO )?fencegate: (waiting for|\\w+ is still starting|the lease may expire soon).*");
 
     /** A row of sequencer status: how far the node is, and of how many clients it knows by now. */
     private static final Pattern NODE = Pattern.compile("^\\d ROLE ");
@@ -18,7 +18,7 @@ final class Prints {
     private static final String[][] VARYING = {
         {"fg1\\.[^ \"]+", "TICKET"},
         {"\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME"},
-        {"(?<=label=|\"label\":\"| )[\\w.-]+:\\d+(?=[\";]| *$)", "HOST:PID"},
+        {"(?<=label=|\"label\":\"| )[\\w.-]+:\\d+(?=[\";]| *$| +[\\w.-]+:\\d+$)", "HOST:PID"},
         {"-[0-9a-f]{5,8}(?![0-9a-f])", "-CRC"},
         {"\\b[0-9a-f]{16}\\b", "ID"},
         {"localhost:\\d+", "localhost:PORT"},

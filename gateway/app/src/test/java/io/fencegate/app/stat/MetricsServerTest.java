@@ -30,7 +30,8 @@ class MetricsServerTest {
         node.put("limits", "leases", 100);
         node.put("keys", List.of("0a", "0b"));
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (MetricsServer server = MetricsServer.start(address, () -> List.of(gateway, node))) {
+        try (MetricsServer server =
+                MetricsServer.start(address, new HealthCheck(() -> List.of(gateway, node), List::of, null))) {
             final List<String> first = scrape(server);
             gateway.put("answers", "STALE_TOKEN", 4);
             final List<String> second = scrape(server);

@@ -1,0 +1,72 @@
+package io.fencegate.app.audit;
+
+import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.JournalTrimmedException;
+import io.fencegate.journal.Replay;
+import io.fencegate.journal.recovery.RecordView;
+import java.nio.file.Path;
+
+/**
+ * Finds who raised a fence before a position. It reads back only when asked, in growing steps, until it has found the
+ * handle's last fence.
+ *
+ * <p>Not thread-safe.
+ */
+public final class EarlierFences {
+    private static final int FIRST_STEP = 4096;
+    private static final int GROWTH = 8;
+    private static final int POLL_LIMIT = 1024;
+
+    private final Path journal;
+    private final long end;
+    private final boolean isCopy;
+    private RecordIdentities fences = new RecordIdentities();
+    private long step = FIRST_STEP;
+    private boolean hasReadAll;
+
+    /**
+     * Reads nothing yet.
+     *
+     * @param journal its directory
+     * @param end the first position that the caller reads itself
+     * @param isCopy whether the journal may have a torn tail
+     */
+    public EarlierFences(final Path journal, final long end, final boolean isCopy) {
+        this.journal = journal;
+        this.end = end;
+        this.isCopy = isCopy;
+        hasReadAll = end <= 1;
+    }
+
+    /**
+     * Looks up a fence.
+     *
+     * @param handle of the resource
+     * @param token of the fence
+     * @return empty texts unless that was the handle's fence at the position, and its record is retained
+     */
+    public Identity of(final int handle, final long token) {
+        while (!hasReadAll && !fences.hasFence(handle)) {
+            read(Math.max(1, end - step));
+            step *= GROWTH;
+        }
+        return fences.ofFence(handle, token);
+    }
+
+    private void read(final long first) {
+        final Replay replay = Replay.of(journal)
+                .positions(first, end - 1)
+                .kinds(RecordView.Kind.FENCE_RAISED)
+                .nameless();
+        fences = new RecordIdentities();
+        try (JournalReader reader = (isCopy ? replay.copy() : replay).open()) {
+            hasReadAll = first <= reader.positionFirst();
+            int polled;
+            do {
+                polled = reader.poll(fences::next, POLL_LIMIT);
+            } while (polled > 0);
+        } catch (final JournalTrimmedException removed) {
+            hasReadAll = true;
+        }
+    }
+}

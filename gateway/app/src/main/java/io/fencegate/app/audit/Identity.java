@@ -1,0 +1,9 @@
+package io.fencegate.app.audit;
+
+/**
+ * A holder, as the journal names it.
+ *
+ * @param label the name that the client chose; empty if unknown
+ * @param principal its login; empty if unknown
+ */
+public record Identity(String label, String principal) {}

@@ -1,0 +1,92 @@
+package io.fencegate.app.audit;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.journal.TimeSearch;
+import io.fencegate.journal.TimeSearch.Positions;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Option;
+
+/** {@code --since} and {@code --until}. */
+public final class TimeOptions {
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Earliest time to include, such as " + Times.FORMS + ". Without a zone, times are local.")
+    private String sinceText;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Latest time to include, in the same forms. A date alone means the start of that day.")
+    private String untilText;
+
+    private Instant since = Instant.EPOCH;
+    private Instant until = Instant.MAX;
+    private long sinceNs = Long.MIN_VALUE;
+    private long untilNs = Long.MAX_VALUE;
+
+    /** Called by picocli. */
+    public TimeOptions() {}
+
+    /**
+     * Parses the options. Call it first.
+     *
+     * @throws CommandException if one is no time, or the range is empty
+     */
+    public void parse() {
+        final ZonedDateTime now = ZonedDateTime.now();
+        since = sinceText == null ? since : Times.parse("--since", sinceText, now);
+        until = untilText == null ? until : Times.parse("--until", untilText, now);
+        sinceNs = sinceText == null ? sinceNs : nanoseconds(since);
+        untilNs = nanoseconds(until);
+        if (!since.isBefore(until)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "the time range is empty:" + describe() + "; --since must be before --until");
+        }
+    }
+
+    /** {@return whether either option was given} */
+    public boolean isGiven() {
+        return sinceText != null || untilText != null;
+    }
+
+    boolean hasEnd() {
+        return untilText != null;
+    }
+
+    /** {@return the given ends in UTC, each after a space} */
+    public String describe() {
+        return (sinceText == null ? "" : " since=" + since) + (untilText == null ? "" : " until=" + until);
+    }
+
+    /**
+     * Finds the positions to read.
+     *
+     * @param journal its directory
+     * @return empty if no record can be in the range
+     */
+    public Optional<Positions> positions(final Path journal) {
+        return isGiven() ? TimeSearch.find(journal, since, until) : Optional.of(new Positions(1, Long.MAX_VALUE));
+    }
+
+    /**
+     * Checks a record's time.
+     *
+     * @param timestampNs since the epoch
+     * @return whether it is in the range
+     */
+    public boolean contains(final long timestampNs) {
+        return timestampNs >= sinceNs && timestampNs <= untilNs;
+    }
+
+    /** Saturates outside the range of a timestamp. */
+    private static long nanoseconds(final Instant time) {
+        final long wholeNs = TimeUnit.SECONDS.toNanos(time.getEpochSecond());
+        return wholeNs > Long.MAX_VALUE - time.getNano() ? Long.MAX_VALUE : wholeNs + time.getNano();
+    }
+}

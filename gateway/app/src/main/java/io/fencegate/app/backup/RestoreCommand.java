@@ -1,0 +1,171 @@
+package io.fencegate.app.backup;
+
+import io.fencegate.app.calls.CallCommand;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.Progress;
+import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Assembly;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.Gateways;
+import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.app.launch.StoppedSequencer;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.FloorMissingException;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalInUseException;
+import io.fencegate.journal.JournalRestore;
+import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate restore}. */
+@Command(
+        name = "restore",
+        description = {
+            "Restore a gateway's journal from a backup.",
+            "Verifies the backup, copies it into the empty journal directory of --dir or --config, and sets a token floor, so"
+                    + " that no earlier token is accepted again. The floor is a new token from the sequencer. That of a stopped"
+                    + " 'fencegate up' is started for this. Writes after the backup are lost."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate restore /backup/fencegate --dir /var/lib/fencegate",
+            "",
+            "Exit codes: 0 restored; 1 the sequencer refused the lease; 2 invalid usage, no backup, a journal is in the way, the"
+                    + " floor is too low, or the disk is full; 3 sequencer unreachable; 4 the backup is incomplete or damaged."
+        })
+public final class RestoreCommand extends CallCommand {
+    private static final Duration TTL = Duration.ofSeconds(1);
+    private static final Duration WAIT = Duration.ofSeconds(5);
+    private static final String FLOOR_ADVICE = "; pass --floor with a token above all that were issued before";
+
+    @Parameters(paramLabel = "BACKUP", description = "One backup, or the TARGET of fencegate backup for the newest.")
+    private Path backup;
+
+    @Option(
+            names = "--floor",
+            paramLabel = "TOKEN",
+            description = "Token floor, if no sequencer can be asked: a token above all that were issued before.")
+    private String floorText;
+
+    @Option(
+            names = "--lease",
+            paramLabel = "NAME",
+            defaultValue = "fencegate.restore",
+            description = "Resource whose lease is acquired for the new token. Default: fencegate.restore.")
+    private String lease;
+
+    private long floor;
+
+    /**
+     * Creates the command.
+     *
+     * @param terminal for its output
+     */
+    public RestoreCommand(final Terminal terminal) {
+        super(terminal, Side.SEQUENCER);
+    }
+
+    @Override
+    protected void prepare() {
+        requireName(lease);
+        if (floorText != null) {
+            floor = floorText.contains("/") ? Shapes.parseToken(floorText) : Shapes.parseNumber("--floor", floorText);
+        }
+    }
+
+    @Override
+    protected int run(final Configuration settings, final Path directory) {
+        PartitionDirectories.requireOneGateway(directory);
+        GatewayDirectory.requireSingle(directory);
+        final JournalConfig journal = new JournalConfig(
+                Gateways.journalOf(settings, directory),
+                settings.get(Settings.JOURNAL_SEGMENT_LENGTH),
+                settings.get(Settings.JOURNAL_FREE_FLOOR),
+                JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT);
+        try {
+            final JournalRestore restore = JournalRestore.prepare(backup, journal);
+            if (floorText == null) {
+                askForFloor(settings, directory);
+            }
+            try (Progress progress = Progress.begin(terminal(), "copying the backup")) {
+                restore.run(new Floor(floor), progress::now);
+            }
+            printResult(restore, journal.directory());
+            return ExitCode.DONE.code();
+        } catch (final FloorMissingException tooLow) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the token floor is too low, so nothing was restored: "
+                            + tooLow.getMessage().replaceFirst(".* reason: ", "")
+                            + (floorText == null ? "; the sequencer was rebuilt or is another one" : "")
+                            + FLOOR_ADVICE);
+        } catch (final UnusableDirectoryException | JournalForeignException | JournalInUseException unusable) {
+            throw new CommandException(ExitCode.USAGE, unusable.getMessage());
+        } catch (final IOException | UncheckedIOException failed) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot restore: journal=" + journal.directory() + " reason=" + Failures.describe(failed)
+                            + "; the backup is unchanged: fix the cause and run this command again");
+        } catch (final JournalCorruptException damaged) {
+            throw new CommandException(
+                    ExitCode.VIOLATION,
+                    damaged.reason() + ": file=" + damaged.file()
+                            + "; nothing was restored; name an earlier backup, or copy this one again");
+        }
+    }
+
+    @Override
+    protected int ask(final FencegateClient client) {
+        final Grant grant = client.acquire(lease, TTL, WAIT).grant();
+        floor = grant.token();
+        client.offerRelease(grant);
+        return ExitCode.DONE.code();
+    }
+
+    private void askForFloor(final Configuration settings, final Path directory) {
+        if (hasSequencer() && !StoppedSequencer.isIn(settings, directory)) {
+            super.run(settings, directory);
+            return;
+        }
+        if (settings.get(Settings.TOKENS_ISSUER).isExternal() || !StoppedSequencer.isIn(settings, directory)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "there is no sequencer to get a token floor from; name one with --sequencer"
+                            + FLOOR_ADVICE.replace(";", ", or"));
+        }
+        try (Assembly assembly = new Assembly(() -> false)) {
+            super.run(StoppedSequencer.launch(settings, directory, terminal(), assembly), directory);
+        }
+    }
+
+    private void printResult(final JournalRestore restore, final Path journal) {
+        terminal()
+                .print(
+                        json()
+                                ? new JsonObject()
+                                        .put("backup", restore.backup().toString())
+                                        .put("position", restore.position())
+                                        .putExact("floor", floor)
+                                        .put("journal", journal.toString())
+                                        .toString()
+                                : "RESTORED backup=" + restore.backup() + " position=" + restore.position() + " floor="
+                                        + floor + " journal=" + journal);
+    }
+}

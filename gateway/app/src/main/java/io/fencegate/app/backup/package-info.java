@@ -1,0 +1,2 @@
+/** The commands {@code backup} and {@code restore}. */
+package io.fencegate.app.backup;

@@ -1,0 +1,29 @@
+package io.fencegate.app.cli;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import org.slf4j.event.Level;
+
+/** Passes the libraries' messages to the {@link ServerLog}. Without one, only warnings and errors are shown. */
+public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
+    /** Called by logback. */
+    public LogAppender() {}
+
+    @Override
+    protected void append(final ILoggingEvent event) {
+        final Level level = Level.valueOf(event.getLevel().toString());
+        final IThrowableProxy cause = event.getThrowableProxy();
+        final String message = (event.getFormattedMessage()
+                        + (cause == null ? "" : " " + cause.getClassName() + ": " + cause.getMessage()))
+                .replaceAll("\\R\\s*", " ");
+        if (level.toInt() < Level.WARN.toInt()) {
+            ServerLog.writeLater(level, message);
+        } else if (ServerLog.isOpen()) {
+            ServerLog.write(level, message);
+        } else {
+            final String logger = event.getLoggerName();
+            ServerLog.write(level, level + " " + logger.substring(logger.lastIndexOf('.') + 1) + " " + message);
+        }
+    }
+}

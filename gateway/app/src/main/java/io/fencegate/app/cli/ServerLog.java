@@ -1,0 +1,106 @@
+package io.fencegate.app.cli;
+
+import io.fencegate.app.config.LogFormat;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import org.slf4j.event.Level;
+
+/**
+ * The log of a server process: one line on standard error for each event, with time and level. While no log is open, as in
+ * client commands, messages are plain lines.
+ *
+ * <p>Thread-safe. A process has at most one open log.
+ */
+public final class ServerLog implements AutoCloseable {
+    private static final String PREFIX = "fencegate: ";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+    private static volatile ServerLog current;
+
+    private final PrintStream err;
+    private final LogFormat format;
+
+    private ServerLog(final PrintStream err, final LogFormat format) {
+        this.err = err;
+        this.format = format;
+    }
+
+    /**
+     * Turns the process's messages into log lines, until the result is closed.
+     *
+     * @param err standard error
+     * @param format of the lines
+     * @return the open log
+     */
+    public static ServerLog open(final PrintStream err, final LogFormat format) {
+        final ServerLog log = new ServerLog(err, format);
+        current = log;
+        return log;
+    }
+
+    /**
+     * Writes a message now, which may block.
+     *
+     * @param err where it goes; it is a log line if the open log has this stream
+     * @param level of the message
+     * @param message the text
+     */
+    public static void write(final PrintStream err, final Level level, final String message) {
+        final ServerLog log = current;
+        err.println(log != null && log.err == err ? log.line(level, message) : PREFIX + message);
+        err.flush();
+    }
+
+    /**
+     * Writes a message now, to the open log or else to the process's standard error.
+     *
+     * @param level of the message
+     * @param message the text
+     */
+    public static void write(final Level level, final String message) {
+        final ServerLog log = current;
+        write(log == null ? System.err : log.err, level, message);
+    }
+
+    /**
+     * Logs without blocking, with the time of the call. Does nothing if no log is open.
+     *
+     * @param level of the message
+     * @param message the text
+     */
+    public static void writeLater(final Level level, final String message) {
+        final ServerLog log = current;
+        if (log != null) {
+            final String line = log.line(level, message);
+            Aside.say(() -> log.err.println(line));
+        }
+    }
+
+    static boolean isOpen() {
+        return current != null;
+    }
+
+    @Override
+    public void close() {
+        Aside.flush();
+        if (current == this) {
+            current = null;
+        }
+    }
+
+    private String line(final Level level, final String message) {
+        final String time = TIME.format(Instant.now());
+        if (format == LogFormat.JSON) {
+            return new JsonObject()
+                    .put("time", time)
+                    .put("level", level.name())
+                    .put("message", message)
+                    .toString();
+        }
+        // A name or label must not end the line or control a terminal.
+        return time + ' ' + level + ' ' + PREFIX + message.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
+    }
+}

@@ -1,0 +1,67 @@
+package io.fencegate.app.launch;
+
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Runs the sequencer of a stopped {@code up} for one command. */
+public final class StoppedSequencer {
+    private static final int NODES_MAX = 5;
+
+    private StoppedSequencer() {}
+
+    /**
+     * Checks whether a directory has the whole sequencer of an {@code up}, and the settings name no other. The endpoints that a
+     * killed {@code up} leaves behind do not count.
+     *
+     * @param configuration of the command
+     * @param directory the data directory
+     * @return true if it should be started
+     */
+    public static boolean isIn(final Configuration configuration, final Path directory) {
+        final boolean isNamed =
+                !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                        && !configuration
+                                .origin(Settings.CLIENT_SEQUENCER_ENDPOINTS)
+                                .contains(
+                                        StateDirectory.endpointsFile(directory).toString());
+        return !isNamed && StateDirectory.hadJournal(directory) && nodes(directory) % 2 == 1;
+    }
+
+    /**
+     * Starts the sequencer.
+     *
+     * @param configuration of the system
+     * @param directory its data directory
+     * @param terminal for notices
+     * @param assembly stops it
+     * @return the configuration with which a client reaches it
+     */
+    public static Configuration launch(
+            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly assembly) {
+        assembly.add(StateDirectory.claim(directory, "up"));
+        final SealKeyFile keys = SealKeyFile.configured(configuration)
+                .orElseGet(() -> new SealKeyFile(StateDirectory.sealKey(directory)));
+        final String endpoints = Sequencers.launch(
+                configuration.with(
+                        Map.of(Settings.SEQUENCER_NODES, Long.toString(nodes(directory))), "the data directory"),
+                StateDirectory.sequencer(directory),
+                keys::all,
+                Admissions.ofSequencer(configuration, terminal),
+                assembly);
+        return configuration.with(
+                Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints, Settings.CLIENT_AERON_DIRECTORY, ""),
+                "the local sequencer");
+    }
+
+    private static long nodes(final Path directory) {
+        return IntStream.range(0, NODES_MAX)
+                .filter(node ->
+                        Files.isDirectory(StateDirectory.sequencer(directory).resolve("node" + node)))
+                .count();
+    }
+}

@@ -1,0 +1,50 @@
+package io.fencegate.app.stat;
+
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.Gateways;
+import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.app.launch.StateDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Finds the servers whose files a data directory has. */
+final class StoredServers {
+    private static final int NODES_MAX = 5;
+
+    private StoredServers() {}
+
+    /** Returns each of them as gone. */
+    static List<RoleHealth> of(final Configuration configuration, final Path directory) {
+        final List<RoleHealth> servers = new ArrayList<>();
+        final int partitions = PartitionDirectories.countOf(directory);
+        if (partitions == 0) {
+            servers.addAll(gateway(configuration, directory, ""));
+        }
+        for (int index = 0; index < partitions; index++) {
+            servers.addAll(gateway(configuration, PartitionDirectories.of(directory, index), "partition" + index));
+        }
+        for (int node = 0; node < NODES_MAX; node++) {
+            if (Files.isDirectory(StateDirectory.sequencer(directory).resolve("node" + node))) {
+                servers.add(RoleHealth.gone("sequencer", "node" + node));
+            }
+        }
+        return servers;
+    }
+
+    private static List<RoleHealth> gateway(
+            final Configuration configuration, final Path directory, final String name) {
+        final List<RoleHealth> members = IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
+                .filter(id -> Files.isDirectory(GatewayDirectory.member(directory, id)))
+                .mapToObj(id -> RoleHealth.gone("gateway", (name.isEmpty() ? "" : name + "/") + "node" + id))
+                .toList();
+        final boolean hasJournal =
+                StateDirectory.hadJournal(directory) || Files.isDirectory(Gateways.journalOf(configuration, directory));
+        return members.isEmpty() && hasJournal
+                ? List.of(RoleHealth.gone("gateway", name), RoleHealth.gone("driver", name))
+                : members;
+    }
+}

@@ -1,0 +1,169 @@
+package io.fencegate.app.timeline;
+
+import io.fencegate.app.audit.EarlierFences;
+import io.fencegate.app.audit.Identity;
+import io.fencegate.app.audit.TimeOptions;
+import io.fencegate.app.cli.Shapes;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.recovery.RecordHandler;
+import io.fencegate.journal.recovery.RecordView;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.function.Supplier;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/** Turns records into a timeline. A tenure lasts from a fence to the next one of its resource: the journal has no releases. */
+final class TimelineBuilder implements RecordHandler {
+    private static final int PAGE_LENGTH = 1024;
+    private static final Supplier<String> NO_DETAIL = () -> "";
+
+    private final Int2ObjectHashMap<Page> pages = new Int2ObjectHashMap<>();
+    private final Timeline timeline;
+    private final JournalReader reader;
+    private final TimeOptions times;
+    private final Path journal;
+    private EarlierFences earlier;
+
+    /** The current tenures of consecutive handles; a token of 0 means none. */
+    private static final class Page {
+        private final long[] tokens = new long[PAGE_LENGTH];
+        private final long[] startsNs = new long[PAGE_LENGTH];
+        private final short[] lanes = new short[PAGE_LENGTH];
+        private final short[] resources = new short[PAGE_LENGTH];
+    }
+
+    TimelineBuilder(final Timeline timeline, final JournalReader reader, final TimeOptions times, final Path journal) {
+        this.timeline = timeline;
+        this.reader = reader;
+        this.times = times;
+        this.journal = journal;
+    }
+
+    @Override
+    public void onRecord(final RecordView record) {
+        if (!times.contains(record.timestampNs())) {
+            return;
+        }
+        if (timeline.records++ == 0) {
+            earlier = new EarlierFences(journal, record.position(), false);
+        }
+        timeline.firstNs = Math.min(timeline.firstNs, record.timestampNs());
+        timeline.lastNs = Math.max(timeline.lastNs, record.timestampNs());
+        switch (record.kind()) {
+            case FENCE_RAISED -> onFence(record);
+            case FENCE_RECLAIMED -> end(pageOf(record), slotOf(record), record.timestampNs());
+            case WRITE_ACCEPTED -> onWrite(record);
+            case REQUEST_REFUSED -> onRefusal(record);
+            default -> {
+                // A gateway's start changes no fence.
+            }
+        }
+    }
+
+    /** Ends the tenures that still last. */
+    void finish() {
+        for (final Page page : pages.values()) {
+            for (int slot = 0; slot < PAGE_LENGTH; slot++) {
+                end(page, slot, timeline.lastNs);
+            }
+        }
+    }
+
+    private void onFence(final RecordView fence) {
+        final Page page = pageOf(fence);
+        end(page, slotOf(fence), fence.timestampNs());
+        begin(page, fence, fence.token(), laneName(fence), fence.timestampNs());
+    }
+
+    private void onWrite(final RecordView write) {
+        final Page page = pageOf(write);
+        final int slot = slotOf(write);
+        if (page.tokens[slot] != write.token()) {
+            beginEarlier(page, write, write.token());
+        }
+        timeline.writes.add(
+                page.lanes[slot],
+                page.resources[slot],
+                write.timestampNs(),
+                write.timestampNs(),
+                write.token(),
+                timeline.writes.isMerged()
+                        ? NO_DETAIL
+                        : () -> (write.isDeletion() ? "deletion " : "") + "sequence=" + write.sequence() + " length="
+                                + write.bytes().capacity() + " position=" + write.position());
+    }
+
+    private void onRefusal(final RecordView refusal) {
+        if (refusal.handle() != RecordView.NO_HANDLE
+                && refusal.fenceToken() != 0
+                && pageOf(refusal).tokens[slotOf(refusal)] == 0
+                && !nameOf(earlier.of(refusal.handle(), refusal.fenceToken())).isEmpty()) {
+            beginEarlier(pageOf(refusal), refusal, refusal.fenceToken());
+        }
+        timeline.refusals.add(
+                timeline.lanes.reservedNumberOf(laneName(refusal)),
+                timeline.resources.reservedNumberOf(reader.resource(refusal)),
+                refusal.timestampNs(),
+                refusal.timestampNs(),
+                refusal.token(),
+                () -> describe(refusal));
+    }
+
+    /** Shows a tenure that began before the range from the range's start. */
+    private void beginEarlier(final Page page, final RecordView record, final long token) {
+        final String name = nameOf(earlier.of(record.handle(), token));
+        begin(page, record, token, name.isEmpty() ? "(unknown holder)" : name, timeline.firstNs);
+    }
+
+    private void begin(
+            final Page page, final RecordView record, final long token, final String lane, final long startNs) {
+        final int slot = slotOf(record);
+        page.tokens[slot] = token;
+        page.startsNs[slot] = startNs;
+        page.lanes[slot] = (short) timeline.lanes.numberOf(lane);
+        page.resources[slot] = (short) timeline.resources.numberOf(reader.resource(record));
+    }
+
+    private void end(final Page page, final int slot, final long endNs) {
+        if (page.tokens[slot] != 0) {
+            // The clock may have stepped back.
+            timeline.tenures.add(
+                    page.lanes[slot],
+                    page.resources[slot],
+                    page.startsNs[slot],
+                    Math.max(endNs, page.startsNs[slot]),
+                    page.tokens[slot],
+                    NO_DETAIL);
+            page.tokens[slot] = 0;
+        }
+    }
+
+    private Page pageOf(final RecordView record) {
+        return pages.computeIfAbsent(record.handle() / PAGE_LENGTH, number -> new Page());
+    }
+
+    private static int slotOf(final RecordView record) {
+        return record.handle() % PAGE_LENGTH;
+    }
+
+    private static String laneName(final RecordView record) {
+        final String name = nameOf(new Identity(record.label(), record.principal()));
+        return name.isEmpty() ? "client " + Shapes.clientId(record.clientId()) : name;
+    }
+
+    private static String nameOf(final Identity identity) {
+        return identity.label().isEmpty() ? identity.principal() : identity.label();
+    }
+
+    private static String describe(final RecordView refusal) {
+        final Verdict verdict = Verdict.ofCode(refusal.verdictCode());
+        return (verdict == null ? "verdict" + refusal.verdictCode() : verdict.name())
+                + (refusal.sequence() == 0 ? " open" : " sequence=" + refusal.sequence())
+                + (refusal.refusedLength() < 0
+                        ? ""
+                        : " length=" + refusal.refusedLength() + " payloadCrc="
+                                + HexFormat.of().toHexDigits(refusal.refusedCrc()))
+                + " fenceToken=" + refusal.fenceToken() + " position=" + refusal.position();
+    }
+}

@@ -1,0 +1,167 @@
+package io.fencegate.app.timeline;
+
+import io.fencegate.app.audit.TimeOptions;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Progress;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.journal.JournalChoice;
+import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.JournalTrimmedException;
+import io.fencegate.journal.Replay;
+import io.fencegate.journal.TimeSearch.Positions;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate timeline}. */
+@Command(
+        name = "timeline",
+        description = {
+            "Draw who held which fence, and who was refused.",
+            "Draws one lane for each holder, with tenures as bars, and accepted and refused writes as marks. An HTML file has"
+                    + " zoom, a resource filter and details on hover, and loads nothing. The gateway may be running."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate timeline ~/.local/state/fencegate --since yesterday --out incident.html",
+            "",
+            "Exit codes: 0 success; 1 retention removed records meanwhile; 2 invalid usage, no journal, nothing to draw,"
+                    + " or FILE cannot be written; 4 the journal is damaged."
+        })
+public final class TimelineCommand implements Callable<Integer> {
+    private static final int POLL_LIMIT = 4096;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private TimeOptions times;
+
+    @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
+    private Path directory;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            required = true,
+            description = "File to write or replace, ending in .html or .svg.")
+    private Path file;
+
+    @Option(names = "--resource", paramLabel = "NAME", description = "Draw only this resource.")
+    private String resource;
+
+    /**
+     * Creates the command.
+     *
+     * @param terminal for its output
+     */
+    public TimelineCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        final String name = file.toString().toLowerCase(Locale.ROOT);
+        final boolean isSvg = name.endsWith(".svg");
+        if (!isSvg && !name.endsWith(".html")) {
+            throw new CommandException(ExitCode.USAGE, "--out " + file + ": the name must end in .html or .svg");
+        }
+        if (Files.isDirectory(file) || !Files.isDirectory(file.toAbsolutePath().getParent())) {
+            throw new CommandException(ExitCode.USAGE, "--out " + file + ": expected a file in an existing directory");
+        }
+        times.parse();
+        final Timeline timeline = isSvg ? SvgTimeline.newTimeline() : HtmlTimeline.newTimeline();
+        read(JournalChoice.longest(directory, terminal), timeline);
+        final int holders = timeline.usedLanes().size();
+        if (holders == 0) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "nothing to draw, so no file was written: the journal has no fence, write or refusal"
+                            + (times.isGiven() || resource != null
+                                    ? " with" + times.describe() + (resource == null ? "" : " resource=" + resource)
+                                    : ""));
+        }
+        write(timeline, isSvg);
+        final long refusals = Timeline.count(timeline.refusals);
+        terminal.print(
+                output.json()
+                        ? new JsonObject()
+                                .put("file", file.toString())
+                                .put("records", timeline.records)
+                                .put("holders", holders)
+                                .put("refusals", refusals)
+                                .toString()
+                        : "DRAWN file=" + file + " records=" + timeline.records + " holders=" + holders + " refusals="
+                                + refusals);
+        return ExitCode.DONE.code();
+    }
+
+    private void read(final Path journal, final Timeline timeline) {
+        final Progress progress = Progress.begin(terminal, "reading the journal: dir=" + journal);
+        try {
+            times.positions(journal).ifPresent(positions -> read(journal, positions, timeline));
+        } catch (final JournalForeignException wrong) {
+            throw new CommandException(ExitCode.USAGE, wrong.getMessage());
+        } catch (final UncheckedIOException failed) {
+            throw new CommandException(ExitCode.USAGE, Failures.describe(failed));
+        } catch (final JournalTrimmedException trimmed) {
+            throw new CommandException(ExitCode.REFUSED, trimmed.getMessage() + "; run the command again");
+        } catch (final JournalCorruptException corrupt) {
+            throw new CommandException(ExitCode.VIOLATION, corrupt.getMessage() + "; see: fencegate audit --verify");
+        } finally {
+            progress.close();
+        }
+    }
+
+    private void read(final Path journal, final Positions positions, final Timeline timeline) {
+        final Replay replay = Replay.of(journal).positions(positions.first(), positions.last());
+        try (JournalReader reader = (resource == null ? replay : replay.resource(resource)).open()) {
+            final TimelineBuilder builder = new TimelineBuilder(timeline, reader, times, journal);
+            int polled;
+            do {
+                polled = reader.poll(builder, POLL_LIMIT);
+            } while (polled == POLL_LIMIT);
+            // Only an empty poll reports damage at the end.
+            reader.poll(builder, POLL_LIMIT);
+            builder.finish();
+        }
+    }
+
+    /** An earlier file of that name stays whole if this fails. */
+    private void write(final Timeline timeline, final boolean isSvg) {
+        final Path draft = file.resolveSibling(
+                file.getFileName() + "." + ProcessHandle.current().pid() + ".new");
+        try {
+            try {
+                Files.writeString(
+                        draft,
+                        isSvg ? SvgTimeline.render(timeline) : HtmlTimeline.render(timeline),
+                        StandardOpenOption.CREATE_NEW);
+                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(draft);
+            }
+        } catch (final IOException failed) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot write the timeline: file=" + file + " reason=" + Failures.describe(failed));
+        }
+    }
+}

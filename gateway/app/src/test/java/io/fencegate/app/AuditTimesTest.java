@@ -1,0 +1,86 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code audit} by time, in a journal of several segments. */
+class AuditTimesTest {
+    private static final Instant START = Instant.parse("2090-01-01T00:00:00Z");
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void writeJournal() {
+        try (SampleJournal journal = new SampleJournal(directory, 1 << 20)) {
+            for (int hour = 0; hour < 6; hour++) {
+                journal.at(START.plusSeconds(3600L * hour));
+                journal.fence(0, "orders", hour + 1, "host-" + hour);
+                journal.write(0, hour + 1, 16_000);
+            }
+            journal.at(START.plusSeconds(3600L * 7));
+            journal.refuse(0, 5, 6, "host-4");
+        }
+    }
+
+    @Test
+    void anIncidentNamesBothHoldersAndThePayloadWithoutReadingOldSegments() throws IOException {
+        try (RandomAccessFile old = new RandomAccessFile(
+                directory.resolve("gen-000000000001/seg-000002/20000101F.cq4").toFile(), "rw")) {
+            old.seek(500_000);
+            old.writeLong(-1);
+        }
+        assertEquals(
+                4, InProcess.run("audit", directory.toString(), "--incidents").exitCode());
+
+        final InProcess audit =
+                InProcess.run("audit", directory.toString(), "--incidents", "--since", "2090-01-01T06:00Z", "--json");
+
+        assertEquals(0, audit.exitCode(), audit.err());
+        assertEquals(1, audit.out().lines().count(), audit.out());
+        for (final String field : List.of(
+                "\"sequence\":7",
+                "\"length\":5",
+                "\"label\":\"host-4\"",
+                "\"payloadCrc\":\"0000cafe\"",
+                "\"fenceLabel\":\"host-5\"")) {
+            assertTrue(audit.out().contains(field), audit.out());
+        }
+    }
+
+    @Test
+    void aRangeHasExactlyItsRecords() {
+        final InProcess audit = InProcess.run(
+                "audit",
+                directory.toString(),
+                "--since",
+                "2090-01-01T02:00Z",
+                "--until",
+                "2090-01-01T03:00Z",
+                "--json");
+
+        assertEquals(2 * 16_001, audit.out().lines().count(), audit.err());
+        assertTrue(audit.out().lines().allMatch(row -> row.contains("host-2") || row.contains("host-3")));
+    }
+
+    @Test
+    void anEmptyRangeIsNamed() {
+        final InProcess reversed =
+                InProcess.run("audit", directory.toString(), "--since", "today", "--until", "yesterday");
+        assertEquals(2, reversed.exitCode());
+        assertTrue(reversed.err().contains("the time range is empty"), reversed.err());
+
+        final InProcess early = InProcess.run("audit", directory.toString(), "--until", "2001-01-01");
+        assertEquals(0, early.exitCode());
+        assertTrue(early.err().contains("no matching record is in the time range"), early.err());
+    }
+}

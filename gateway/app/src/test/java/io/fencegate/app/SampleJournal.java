@@ -1,0 +1,86 @@
+package io.fencegate.app;
+
+import io.fencegate.core.grant.PayloadCrc;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.RaisedFence;
+import io.fencegate.journal.Refusal;
+import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.RecoveryHandler;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Writes a journal with chosen times and holders. */
+final class SampleJournal implements AutoCloseable, RecoveryHandler {
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[64]);
+    private final int crc = new PayloadCrc().compute(payload, 0, payload.capacity());
+    private final Journal journal;
+
+    SampleJournal(final Path directory, final int segmentLength) {
+        journal = Journal.open(new JournalConfig(directory, segmentLength, 0, 64 << 20), this);
+    }
+
+    void at(final Instant time) {
+        journal.appender().timestampNs(TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano());
+    }
+
+    void fence(final int handle, final String resource, final long token, final String label) {
+        makeRoom();
+        final UnsafeBuffer name = utf8(resource);
+        journal.appender()
+                .appendFenceRaised(new RaisedFence()
+                        .grant(handle, token, token, 0)
+                        .name(name, 0, name.capacity())
+                        .identity(utf8(label), utf8("")));
+        journal.fenceLog().append(handle, token, token, 0, name, 0, name.capacity());
+    }
+
+    void write(final int handle, final long token, final int count) {
+        for (int sequence = 1; sequence <= count; sequence++) {
+            makeRoom();
+            journal.appender().appendAccepted(handle, token, sequence, crc, payload, 0, payload.capacity());
+        }
+    }
+
+    void refuse(final int handle, final long token, final long fence, final String label) {
+        makeRoom();
+        journal.appender()
+                .appendRefused(new Refusal()
+                        .request(Verdict.STALE_TOKEN.code(), token, 7, token)
+                        .payload(5, 0xCAFE)
+                        .resource(handle, fence)
+                        .identity(utf8(label), utf8("")));
+    }
+
+    @Override
+    public void onRecovering() {
+        // The journal is new.
+    }
+
+    @Override
+    public void onResource(final FenceState resource) {
+        // The journal is new.
+    }
+
+    @Override
+    public void close() {
+        journal.fenceLog().sync();
+        journal.sync();
+        journal.close();
+    }
+
+    private void makeRoom() {
+        while (!journal.appender().hasRoom(1024)) {
+            journal.seal();
+            journal.tend(System.nanoTime());
+        }
+    }
+
+    private static UnsafeBuffer utf8(final String text) {
+        return new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
+    }
+}
