@@ -304,7 +304,6 @@ public abstract class CallCommand implements Callable<Integer> {
         return Refusals.unreachable(facts, options.directory(terminal));
     }
 
-    /** A missing signature has the verdict of wrong credentials, though these may be right. */
     /** The issuer of a token that is given without one. */
     Issuer configuredIssuer() {
         return Objects.requireNonNullElse(
@@ -320,6 +319,7 @@ public abstract class CallCommand implements Callable<Integer> {
         return false;
     }
 
+    /** A missing signature has the verdict of wrong credentials, though these may be right. */
     private void explainRequiredSignature(final FencegateException failure) {
         final boolean isLogin = failure instanceof LoginRefusedException login
                         && login.refusal() == LoginRefusal.WRONG_CREDENTIALS

@@ -56,6 +56,8 @@ public record Issuer(Kind kind, String name) {
     /**
      * Validates the name.
      *
+     * @param kind what the tokens are
+     * @param name tells apart the sources of one kind: 1 to 64 letters, digits, dots, hyphens and underscores
      * @throws IllegalArgumentException if it is invalid
      */
     public Issuer {

@@ -27,6 +27,8 @@ public record Partition(int index, int count) {
     /**
      * Validates the numbers.
      *
+     * @param index from 0
+     * @param count of partitions, 1 to {@link #COUNT_MAX}
      * @throws IllegalArgumentException if one is out of range
      */
     public Partition {

@@ -20,9 +20,7 @@ import java.util.function.Supplier;
 public final class Queries {
     private final ClientLoop loop;
 
-    /** A gateway session carries one read at a time. */
-
-    /** By partition, so that reads do not queue behind one that is down. Guarded by the loop's mutex. */
+    /** By partition, because a gateway session carries one read at a time. Guarded by the loop's mutex. */
     private final Map<Integer, Lane<LastRecord>> reads = new HashMap<>();
 
     private final Lane<LeaseState> descriptions =
