@@ -23,6 +23,7 @@ import io.fencegate.journal.Replay;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -83,7 +84,7 @@ class ShortLivedNamesTest {
 
             assertEquals(1, client.open(waiting).write(VALUE).sequence(), "it was not even connected meanwhile");
             assertEquals(2, client.open(written).write(VALUE).sequence());
-            up.terminate();
+            stop(up);
         }
         final InProcess audit = InProcess.run("audit", "--verify", directory.toString());
         assertEquals(0, audit.exitCode(), audit.err());
@@ -116,7 +117,7 @@ class ShortLivedNamesTest {
                     0,
                     InProcess.run("journal", "checkpoint", directory.toString()).exitCode());
             assertEquals(List.of("a", "b", "a", "c", "b", "a"), namesWrittenFrom(first));
-            up.terminate();
+            stop(up);
         }
         try (Spawned up = up(settings)) {
             assertEquals(List.of("a", "b", "a", "c", "b", "a"), namesWrittenFrom(3), up.err());
@@ -186,6 +187,13 @@ class ShortLivedNamesTest {
         final String line = up.line();
         assertTrue(line != null && line.startsWith("READY"), up.err());
         return up;
+    }
+
+    private void stop(final Spawned up) throws IOException, InterruptedException {
+        final Path sharedMemory = Path.of(LocalEndpoints.read(directory).aeronDirectory());
+        up.terminate();
+        assertEquals(0, up.awaitExit(), up.err());
+        assertTrue(Files.notExists(sharedMemory), sharedMemory::toString);
     }
 
     private FencegateClient connect() {
