@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,7 +129,7 @@ public abstract class LockServiceContract {
                     return next.token();
                 }
             });
-            Thread.sleep(TTL.toMillis() + 500);
+            assertThrows(TimeoutException.class, () -> waiter.get(TTL.toMillis() + 500, TimeUnit.MILLISECONDS));
 
             assertEquals(
                     1, held.write(bytes("still the holder, beyond the TTL")).sequence());
