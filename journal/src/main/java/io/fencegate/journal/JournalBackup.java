@@ -66,7 +66,7 @@ public final class JournalBackup {
      *
      * @param source the journal
      * @param target a directory of this journal's backups, or a new or empty one
-     * @param progress told what is being done
+     * @param progress receives a description of the current step
      * @return the backup
      * @throws IOException if reading or writing fails
      * @throws JournalForeignException if the source is no journal

@@ -86,7 +86,7 @@ public final class JournalRestore {
      * Restores the journal. After a failure the target is empty.
      *
      * @param floor a token above all that the lost gateway has seen
-     * @param progress told what is being done
+     * @param progress receives a description of the current step
      * @throws IOException if reading or writing fails
      * @throws JournalCorruptException if the backup is damaged
      * @throws FloorMissingException if the backup has a fence that is not below the floor

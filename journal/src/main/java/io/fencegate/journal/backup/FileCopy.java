@@ -29,7 +29,7 @@ public final class FileCopy {
     /**
      * Creates a copier.
      *
-     * @param progress told the number of bytes read so far
+     * @param progress receives the number of bytes read so far
      */
     public FileCopy(final LongConsumer progress) {
         this.progress = progress;

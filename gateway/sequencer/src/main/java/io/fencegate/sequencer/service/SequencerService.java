@@ -339,7 +339,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     /**
-     * Sets who is told of role changes and revokes. Call it before the service starts.
+     * Sets the listener for role changes and revokes. Call it before the service starts.
      *
      * @param listener called on the service's thread; must not block
      */
