@@ -109,7 +109,8 @@ class JournalBackupTest {
         final Path backup = JournalBackup.run(source, backups, QUIET).directory();
         try (RandomAccessFile segment =
                 new RandomAccessFile(backup.resolve(FIRST_SEGMENT).toFile(), "rw")) {
-            segment.seek(500_000);
+            // In the queue header, outside any record, so that only the checksum of the file notices.
+            segment.seek(100);
             segment.write(1);
             assertRestoreFails("another checksum");
             final Path next = JournalBackup.run(source, backups, QUIET).directory();
