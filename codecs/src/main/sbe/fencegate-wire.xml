@@ -107,12 +107,19 @@
         <field name="handle" id="2" type="int32" description="The gateway's number of the resource"/>
     </sbe:message>
 
-    <!-- gateway to client -->
-
     <sbe:message name="Close" id="11" description="The session no longer uses a resource, whose fence may then be reclaimed; has no response">
         <field name="token" id="1" type="int64" description="With which the session opened it"/>
         <field name="handle" id="2" type="int32" description="The gateway's number of the resource"/>
     </sbe:message>
+
+    <sbe:message name="PendingWrite" id="12" description="Describes the write that waits for the Open that follows, for the journal's record of a refusal; has no response">
+        <field name="token" id="1" type="int64" description="Of that Open"/>
+        <field name="sequence" id="2" type="int64" description="Of the write"/>
+        <field name="payloadLength" id="3" type="int32" description="In bytes"/>
+        <field name="payloadCrc" id="4" type="uint32" description="CRC32C of the payload"/>
+    </sbe:message>
+
+    <!-- gateway to client -->
 
     <sbe:message name="Welcome" id="20" description="Answers a Hello that was accepted">
         <field name="correlationId" id="1" type="int64" description="Of the Hello"/>

@@ -6,6 +6,7 @@ import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
+import io.fencegate.codecs.wire.PendingWriteDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
@@ -42,6 +43,9 @@ public final class WireTemplates {
 
     /** The template ID of {@code Close}. */
     public static final int CLOSE = CloseDecoder.TEMPLATE_ID;
+
+    /** The template ID of {@code PendingWrite}. */
+    public static final int PENDING_WRITE = PendingWriteDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

@@ -27,6 +27,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.OpenRefusedEncoder;
 import io.fencegate.codecs.wire.OpenedEncoder;
+import io.fencegate.codecs.wire.PendingWriteEncoder;
 import io.fencegate.codecs.wire.QueuedEncoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
 import io.fencegate.codecs.wire.ReadByHandleEncoder;
@@ -151,7 +152,7 @@ class WireGoldenTest {
     private static Map<String, MessageWriter> messages() {
         final Map<String, MessageWriter> messages = new TreeMap<>();
         addRequests(messages);
-        addClose(messages);
+        addOneWayRequests(messages);
         addOpenAnswers(messages);
         addWriteAndReadAnswers(messages);
         addCommands(messages);
@@ -316,7 +317,16 @@ class WireGoldenTest {
                         .encodedLength());
     }
 
-    private static void addClose(final Map<String, MessageWriter> messages) {
+    private static void addOneWayRequests(final Map<String, MessageWriter> messages) {
+        messages.put(
+                "PendingWrite",
+                (buffer, header) -> new PendingWriteEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .token(0x1102030405060708L)
+                        .sequence(0x1202030405060708L)
+                        .payloadLength(0x130B0C0D)
+                        .payloadCrc(0xF4F2F3F4L)
+                        .encodedLength());
         messages.put(
                 "Close",
                 (buffer, header) -> new CloseEncoder()

@@ -39,8 +39,7 @@ final class BlockingWrite {
     Receipt write(final DirectBuffer buffer, final int offset, final int length) {
         begin();
         try {
-            link.askIfAway();
-            link.poll();
+            checkSession();
             final long sequence = offer(buffer, offset, length);
             while (!window.hasAnswer()) {
                 if (timer.isOver()) {
@@ -58,8 +57,7 @@ final class BlockingWrite {
     void writeAll(final Iterator<? extends DirectBuffer> payloads, final Consumer<Receipt> receipts) {
         begin();
         try {
-            link.askIfAway();
-            link.poll();
+            checkSession();
             DirectBuffer next = nextOf(payloads);
             while (next != null || window.size() > 0) {
                 if (window.size() == 0) {
@@ -75,6 +73,13 @@ final class BlockingWrite {
         } finally {
             takeBack();
             isUnderWay = false;
+        }
+    }
+
+    /** After a pause the open waits until the write is offered, so that the record of its refusal describes the write. */
+    private void checkSession() {
+        if (!link.askIfAway()) {
+            link.poll();
         }
     }
 

@@ -73,12 +73,14 @@ final class WriterLink {
 
     /**
      * A thread that was away (or stopped) may hold a session that is over without knowing it yet. A write into it would
-     * be in doubt, so it asks first.
+     * be in doubt, so it asks first. Returns whether it was away.
      */
-    void askIfAway() {
-        if (System.nanoTime() - gateway.polledNs() > CONTACT_MAX_NS) {
+    boolean askIfAway() {
+        final boolean wasAway = System.nanoTime() - gateway.polledNs() > CONTACT_MAX_NS;
+        if (wasAway) {
             writer.askAgain();
         }
+        return wasAway;
     }
 
     int poll() {

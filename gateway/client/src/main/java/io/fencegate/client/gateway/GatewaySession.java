@@ -53,6 +53,7 @@ public final class GatewaySession implements AutoCloseable {
     private Verdict refusal;
     private String lossReason = "";
     private boolean isCloseKnown = true;
+    private boolean isPendingWriteKnown = true;
 
     private record Close(int handle, long token) {}
 
@@ -175,13 +176,23 @@ public final class GatewaySession implements AutoCloseable {
      * @return the correlationId of its answer, or 0 if nothing was sent
      */
     public long offerOpen(final WriterSession writer) {
-        if (!hasRoom() || !flushCloses() || !onOffered(publisher.open(correlationId + 1, writer.grant()))) {
+        if (!hasRoom()
+                || !flushCloses()
+                || !describePendingWrite(writer)
+                || !onOffered(publisher.open(correlationId + 1, writer.grant()))) {
             return 0;
         }
         pending++;
         correlationId++;
         writerByOpen.put(correlationId, writer);
         return correlationId;
+    }
+
+    /** Lets the gateway journal what a fenced writer was about to write. Returns false if that must be tried again. */
+    private boolean describePendingWrite(final WriterSession writer) {
+        // An old gateway's refusals of this message and of Identify take two response slots.
+        final boolean isDue = isPendingWriteKnown && writer.window().unsent() > 0 && pending + 2 < answersPendingMax;
+        return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 
     /** Sends a read. @param resource to read @return false if nothing was sent */
@@ -455,6 +466,10 @@ public final class GatewaySession implements AutoCloseable {
 
         @Override
         public void onRequestRefused(final long id, final int templateId, final Verdict verdict) {
+            if (templateId == WireTemplates.PENDING_WRITE) {
+                isPendingWriteKnown = false;
+                return;
+            }
             if (templateId == WireTemplates.CLOSE) {
                 // The first release does not know Close, and reclaims nothing.
                 isCloseKnown = false;

@@ -1,6 +1,7 @@
 package io.fencegate.client.gateway;
 
 import io.aeron.ExclusivePublication;
+import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.CloseEncoder;
@@ -11,6 +12,7 @@ import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.PayloadEncodingEncoder;
+import io.fencegate.codecs.wire.PendingWriteEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.Grant;
@@ -39,6 +41,7 @@ final class RequestPublisher {
     private final WriteEncoder write = new WriteEncoder();
     private final ReadEncoder read = new ReadEncoder();
     private final CloseEncoder close = new CloseEncoder();
+    private final PendingWriteEncoder pendingWrite = new PendingWriteEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
     private final GoodbyeEncoder goodbye = new GoodbyeEncoder();
     private final ExclusivePublication publication;
@@ -74,6 +77,16 @@ final class RequestPublisher {
                 .seal(grant.seal())
                 .putResource(name, 0, nameLength);
         return offer(open.encodedLength());
+    }
+
+    long pendingWrite(final long token, final WriteWindow window) {
+        pendingWrite
+                .wrapAndApplyHeader(buffer, 0, header)
+                .token(token)
+                .sequence(window.unsentSequence())
+                .payloadLength(window.unsentLength())
+                .payloadCrc(Integer.toUnsignedLong(window.unsentCrc()));
+        return offer(pendingWrite.encodedLength());
     }
 
     long close(final int handle, final long token) {

@@ -102,6 +102,7 @@ final class LineFlow implements RequestHandler {
             tally.count(verdict);
             opens.refuse(session, answer, open);
         }
+        session.pendingWrite().clear();
         answers.add();
     }
 

@@ -5,6 +5,7 @@ import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingWrite;
 import io.fencegate.storage.session.RefusalLimit;
 import io.fencegate.storage.session.Session;
 
@@ -42,7 +43,13 @@ final class Refusals {
         if (!mayJournal(verdict, handle, open.nameLength())) {
             return;
         }
-        refusal.request(verdict, open.token(), 0, open.clientId());
+        final PendingWrite write = session.pendingWrite();
+        if (write.belongsTo(open.token())) {
+            refusal.request(verdict, open.token(), write.sequence(), open.clientId())
+                    .payload(write.payloadLength(), write.payloadCrc());
+        } else {
+            refusal.request(verdict, open.token(), 0, open.clientId());
+        }
         if (handle == FenceTable.NO_HANDLE) {
             refusal.nameOf(open);
         } else {

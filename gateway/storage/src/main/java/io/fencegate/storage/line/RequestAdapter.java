@@ -11,6 +11,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
+import io.fencegate.codecs.wire.PendingWriteDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
@@ -18,6 +19,7 @@ import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.SessionState;
 import org.agrona.DirectBuffer;
 
 /**
@@ -34,6 +36,7 @@ final class RequestAdapter {
     private final HelloDecoder hello = new HelloDecoder();
     private final OpenDecoder open = new OpenDecoder();
     private final CloseDecoder close = new CloseDecoder();
+    private final PendingWriteDecoder pending = new PendingWriteDecoder();
     private final WriteDecoder write = new WriteDecoder();
     private final ReadDecoder read = new ReadDecoder();
     private final ReadByHandleDecoder readByHandle = new ReadByHandleDecoder();
@@ -113,6 +116,9 @@ final class RequestAdapter {
                 onClose(session, buffer, body, bodyLength);
                 break;
 
+            case PendingWriteDecoder.TEMPLATE_ID:
+                onPendingWrite(session, buffer, body, bodyLength);
+                break;
             case KeepAliveDecoder.TEMPLATE_ID:
                 if (isBlock(KeepAliveDecoder.BLOCK_LENGTH, bodyLength)) {
                     handler.onKeepAlive(session);
@@ -193,6 +199,17 @@ final class RequestAdapter {
         }
         close.wrap(buffer, body, header.blockLength(), header.version());
         handler.onClose(session, close.handle(), close.token());
+    }
+
+    private void onPendingWrite(
+            final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
+        if (!isBlock(PendingWriteDecoder.BLOCK_LENGTH, bodyLength) || session.state() != SessionState.ACTIVE) {
+            handler.onMalformed(session, 0, PendingWriteDecoder.TEMPLATE_ID);
+            return;
+        }
+        pending.wrap(buffer, body, header.blockLength(), header.version());
+        session.pendingWrite()
+                .set(pending.token(), pending.sequence(), pending.payloadLength(), (int) pending.payloadCrc());
     }
 
     private void onRead(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {

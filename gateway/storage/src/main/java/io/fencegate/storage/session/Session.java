@@ -17,6 +17,7 @@ public final class Session {
     private final NamePrefix prefix;
     private final SessionIdentity identity;
     private final AnswerQueue answers;
+    private final PendingWrite pendingWrite = new PendingWrite();
     private SessionState state = SessionState.HELLO_AWAITED;
     private SessionEnd end;
     private long number = FenceTable.NO_SESSION;
@@ -215,6 +216,11 @@ public final class Session {
     /** The client's label and principal. @return always the same object */
     public SessionIdentity identity() {
         return identity;
+    }
+
+    /** {@return the write that waits for the next open; always the same object} */
+    public PendingWrite pendingWrite() {
+        return pendingWrite;
     }
 
     /** The wire version agreed at the hello. @return 0 before it */

@@ -190,11 +190,13 @@ public final class WriteWindow {
         return payloadCrcs[(int) settled & mask];
     }
 
-    long unsentSequence() {
+    /** {@return the sequence of the oldest unsent write} */
+    public long unsentSequence() {
         return sequences[(int) sent & mask];
     }
 
-    int unsentCrc() {
+    /** {@return the checksum of the oldest unsent write} */
+    public int unsentCrc() {
         return payloadCrcs[(int) sent & mask];
     }
 
@@ -202,7 +204,8 @@ public final class WriteWindow {
         return payloads.place(positions[(int) sent & mask]);
     }
 
-    int unsentLength() {
+    /** {@return the length of the oldest unsent write} */
+    public int unsentLength() {
         return lengths[(int) sent & mask];
     }
 
