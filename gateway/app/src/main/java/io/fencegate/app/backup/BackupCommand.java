@@ -88,7 +88,7 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (final IOException | UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot back up: target=" + target + " reason=" + Failures.describe(failed) + UNCHANGED);
+                    "cannot back up: target=" + target + " reason=" + Failures.reason(failed) + UNCHANGED);
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,

@@ -121,7 +121,7 @@ public final class RestoreCommand extends CallCommand {
         } catch (final IOException | UncheckedIOException failed) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot restore: journal=" + journal.directory() + " reason=" + Failures.describe(failed)
+                    "cannot restore: journal=" + journal.directory() + " reason=" + Failures.reason(failed)
                             + "; the backup is unchanged: fix the cause and run this command again");
         } catch (final JournalCorruptException damaged) {
             throw new CommandException(

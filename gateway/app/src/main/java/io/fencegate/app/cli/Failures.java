@@ -1,6 +1,10 @@
 package io.fencegate.app.cli;
 
 import io.fencegate.app.config.ConfigurationException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -85,6 +89,25 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
                         + "; please report it with the command that you ran",
                 null,
                 json);
+    }
+
+    /**
+     * Describes a failed file operation in the operating system's words.
+     *
+     * @param failure an I/O exception, checked or wrapped
+     * @return the file, if known, and the cause
+     */
+    public static String reason(final Exception failure) {
+        final Throwable cause = failure instanceof UncheckedIOException wrapper ? wrapper.getCause() : failure;
+        if (cause instanceof NoSuchFileException missing) {
+            return missing.getFile() + ": No such file or directory";
+        }
+        if (cause instanceof AccessDeniedException denied) {
+            return denied.getFile() + ": Permission denied";
+        }
+        final boolean hasReason =
+                cause instanceof FileSystemException file ? file.getReason() != null : cause.getMessage() != null;
+        return hasReason ? sentence(cause.getMessage()) : describe(cause);
     }
 
     /**

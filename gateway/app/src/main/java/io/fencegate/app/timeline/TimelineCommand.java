@@ -121,7 +121,7 @@ public final class TimelineCommand implements Callable<Integer> {
         } catch (final JournalForeignException wrong) {
             throw new CommandException(ExitCode.USAGE, wrong.getMessage());
         } catch (final UncheckedIOException failed) {
-            throw new CommandException(ExitCode.USAGE, Failures.describe(failed));
+            throw new CommandException(ExitCode.USAGE, Failures.reason(failed));
         } catch (final JournalTrimmedException trimmed) {
             throw new CommandException(ExitCode.REFUSED, trimmed.getMessage() + "; run the command again");
         } catch (final JournalCorruptException corrupt) {
@@ -161,7 +161,7 @@ public final class TimelineCommand implements Callable<Integer> {
             }
         } catch (final IOException failed) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot write the timeline: file=" + file + " reason=" + Failures.describe(failed));
+                    ExitCode.USAGE, "cannot write the timeline: file=" + file + " reason=" + Failures.reason(failed));
         }
     }
 }
