@@ -1,6 +1,7 @@
 package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HealthTest {
     private static final Path ROOT = Path.of(System.getProperty("root.directory"));
     private static final Path RULES = ROOT.resolve("docs/alerts/fencegate.rules.yml");
+
+    private static final String FENCED_ALERT = "ALERTS{alertname=\"FencegateHolderFenced\",alertstate=\"firing\"}";
 
     @TempDir
     private Path directory;
@@ -105,6 +108,23 @@ class HealthTest {
             assertTrue(
                     up.err().lines().allMatch(line -> line.matches("[-\\d]+T[:.\\d]+Z [A-Z]+ fencegate: .*")),
                     up.err());
+        }
+    }
+
+    @Test
+    void prometheusFiresAnAlertWhenAHolderIsFenced() throws Exception {
+        assumeTrue(Files.isExecutable(Prometheus.PROGRAM), "SKIPPED: there is no Prometheus on this machine");
+        try (Spawned up = start("up", "--nodes", "1");
+                Spawned stat = serveMetrics();
+                Prometheus prometheus = Prometheus.start(directory.resolve("prometheus"), RULES, port)) {
+            final String ticket = run("acquire", "orders", "--ttl", "5m").out().strip();
+            assertEquals(0, run("revoke", "orders").exitCode(), up.err());
+            prometheus.await("fencegate_gateway_answers_total{verdict=\"STALE_TOKEN\"} == 0");
+            assertFalse(prometheus.has(FENCED_ALERT), stat.err());
+
+            assertEquals(1, run("write", "orders", "--ticket", ticket).exitCode());
+
+            prometheus.await(FENCED_ALERT);
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,6 +83,34 @@ class ReplicatedGatewayTest {
         }
     }
 
+    @Test
+    void aMembersBackupStartsANewClusterThatRefusesOldTickets() throws Exception {
+        final Path system = directory.resolve("system");
+        final Path restored = directory.resolve("restored");
+        final String up = "up --nodes 1 --gateways 3 --dir " + system;
+        final String ticket;
+        final String floor;
+        try (Spawned first = Spawned.start(directory, up.split(" "))) {
+            assertTrue(String.valueOf(first.line()).startsWith("READY"), first.err());
+            ticket = assertSucceeds("", "acquire orders --ttl 5m --dir " + system);
+            assertSucceeds("kept\n", "write orders --ticket " + ticket + " --dir " + system);
+            assertSucceeds("", "backup " + system + " " + directory.resolve("backups"));
+            assertSucceeds("", "release " + ticket + " --dir " + system);
+            floor = assertSucceeds("", "acquire floor --json --dir " + system)
+                    .replaceFirst(".*\"tokenText\":\"([^\"]+)\".*", "$1");
+        }
+        Files.move(system.resolve("gateway"), directory.resolve("lost"));
+
+        assertSucceeds("", "restore " + directory.resolve("backups") + " --floor " + floor + " --dir " + restored);
+        assertSucceeds("", "journal import " + restored + " --node 0 --floor " + floor + " --dir " + system);
+
+        try (Spawned second = Spawned.start(directory, up.split(" "))) {
+            assertTrue(String.valueOf(second.line()).startsWith("READY"), second.err());
+            assertEquals("kept", assertSucceeds("", "read orders --dir " + system));
+            assertFails(1, "STALE_TOKEN", "write orders --ticket " + ticket + " --dir " + system);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -142,5 +171,11 @@ class ReplicatedGatewayTest {
         final InProcess result = run(command);
         assertTrue(result.err().contains(message), result.err());
         assertEquals(exitCode, result.exitCode(), result.err());
+    }
+
+    private static String assertSucceeds(final String input, final String command) {
+        final InProcess result = InProcess.run(Map.of(), input, command.split(" "));
+        assertEquals(0, result.exitCode(), result.err());
+        return result.out().strip();
     }
 }

@@ -1,0 +1,69 @@
+package io.fencegate.app;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A Prometheus server on a free loopback port, which scrapes one target and evaluates rules four times a second. */
+final class Prometheus implements AutoCloseable {
+    static final Path PROGRAM = Path.of("/usr/bin/prometheus");
+
+    private static final Pattern LISTENING = Pattern.compile("Listening on.*address=127\\.0\\.0\\.1:(\\d+)");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Process process;
+    private final Path log;
+
+    private Prometheus(final Process process, final Path log) {
+        this.process = process;
+        this.log = log;
+    }
+
+    static Prometheus start(final Path directory, final Path rules, final String targetPort) throws IOException {
+        final Path log = Files.createDirectory(directory).resolve("log");
+        final Path config = Files.writeString(directory.resolve("prometheus.yml"), """
+                global: {scrape_interval: 250ms, evaluation_interval: 250ms}
+                rule_files: ['%s']
+                scrape_configs: [{job_name: fencegate, static_configs: [{targets: ['127.0.0.1:%s']}]}]
+                """.formatted(rules, targetPort));
+        final Process process = new ProcessBuilder(
+                        PROGRAM.toString(),
+                        "--config.file=" + config,
+                        "--storage.tsdb.path=" + directory.resolve("data"),
+                        "--web.listen-address=127.0.0.1:0")
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        return new Prometheus(process, log);
+    }
+
+    void await(final String query) {
+        Await.until(() -> has(query), () -> "no result for " + query + ", see file=" + log);
+    }
+
+    /** Whether a query has a result; false while the server starts. */
+    boolean has(final String query) throws IOException, InterruptedException {
+        final Matcher port = LISTENING.matcher(Files.readString(log));
+        if (!port.find()) {
+            return false;
+        }
+        final URI uri = URI.create("http://127.0.0.1:" + port.group(1) + "/api/v1/query?query="
+                + URLEncoder.encode(query, StandardCharsets.UTF_8));
+        return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                .body()
+                .contains("\"value\":");
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}
