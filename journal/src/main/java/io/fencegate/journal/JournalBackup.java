@@ -112,7 +112,9 @@ public final class JournalBackup {
         }
         new JournalDirectory(backups.root()).make();
         backups.foreignEntry().ifPresent(name -> {
-            throw new UnusableDirectoryException("the target holds more than backups, such as " + name, backups.root());
+            throw new UnusableDirectoryException(
+                    "the target holds more than backups, such as " + name + "; choose a new or empty directory",
+                    backups.root());
         });
         try (FileChannel channel =
                         FileChannel.open(backups.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

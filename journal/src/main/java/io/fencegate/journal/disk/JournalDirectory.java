@@ -277,7 +277,8 @@ public final class JournalDirectory {
             if (!BEFORE_FIRST_START.matcher(path.getFileName().toString()).matches()) {
                 throw new JournalForeignException(
                         root.toString(),
-                        "the directory has no checkpoint and is not empty: found=" + path.getFileName());
+                        "the directory has no checkpoint and is not empty: found=" + path.getFileName()
+                                + "; name a journal, a data directory or one numbered backup, or an empty directory for a new journal");
             }
         }
         return false;

@@ -138,7 +138,7 @@ final class Refusals {
                 "STALE_TOKEN: token " + Shapes.token(stale.ourToken()) + " of resource=" + stale.resource()
                         + (stale.fenceClientId() == 0
                                 ? " is below the gateway's token floor " + Shapes.token(stale.fenceToken())
-                                        + ", which was set with --floor or by reclaiming idle fences"
+                                        + ", which was set by a restore, with --floor or by reclaiming idle fences"
                                 : " is fenced by token " + Shapes.token(stale.fenceToken()) + " of clientId="
                                         + Shapes.clientId(stale.fenceClientId())
                                         + ": the resource was opened with a higher token")
