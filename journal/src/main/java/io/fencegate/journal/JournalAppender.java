@@ -1,5 +1,6 @@
 package io.fencegate.journal;
 
+import java.nio.ByteOrder;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
@@ -16,8 +17,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: appends records for the gateway. Each record is encoded in a private buffer, chained to the previous one by
- * its CRC and then copied into the queue, so readers never see a partial record.
+ * Internal: appends records for the gateway. Each record is stored in the segment's mapping, chained to the previous one
+ * by its CRC and then committed, so readers never see a partial record.
  *
  * <p>Event loop thread only. No method allocates, makes a system call or blocks, even at a segment boundary. After a
  * failed append the queue's state is unknown: the appender rejects further appends and the process must stop.
@@ -28,10 +29,10 @@ public final class JournalAppender {
     private final long generation;
     private final UnsafeBuffer buffer =
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.RECORD_LENGTH_MAX, Long.BYTES));
-    private final PointerBytesStore bytes = BytesStore.nativePointer();
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder().wrap(buffer, 0);
+    
+    
     private final RecordHeadEncoder head = new RecordHeadEncoder().wrap(buffer, JournalLimits.HEADER_LENGTH);
-    private final RecordEncoder encoder = new RecordEncoder().wrap(buffer, 0);
+    private final RecordEncoder encoder = new RecordEncoder();
     private final RaisedFence anonymousFence = new RaisedFence();
     private long timestampNs;
     private long position;
@@ -80,7 +81,11 @@ public final class JournalAppender {
             final DirectBuffer payload,
             final int offset,
             final int length) {
-        return append(next().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length), false);
+        RecordEncoder.checkLength("payload", length, WireLimits.PAYLOAD_LENGTH_MAX);
+        final int recordLength = JournalLimits.ACCEPTED_FIXED_LENGTH + length;
+        final Segment segment = claim(recordLength, false);
+        next().wrap(segment.mapped(), segment.recordOffset()).encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
+        return commit(segment, recordLength);
     }
 
     /**
@@ -158,27 +163,35 @@ public final class JournalAppender {
 
     /** The encoder, set up for the record after the last one. */
     private RecordEncoder next() {
-        return encoder.head(position + 1, segments.syncedPosition(), timestampNs, crc);
+        return encoder.wrap(buffer, 0).head(position + 1, segments.syncedPosition(), timestampNs, crc);
     }
 
+    /** Appends the record in the private buffer. */
     private long append(final int length, final boolean isFence) {
+        final Segment segment = claim(length, isFence);
+        segment.mapped().putBytes(segment.recordOffset(), buffer, 0, length);
+        return commit(segment, length);
+    }
+
+    private Segment claim(final int length, final boolean isFence) {
         if (broken) {
             throw new IllegalStateException("journal is unusable after a failed append; restart the gateway");
         }
         final Segment segment = segments.take(length, isFence, position);
-        final long next = position + 1;
-        final int nextCrc = RecordAdapter.checksum(buffer, 0, length, segment.salt());
-        header.crc(nextCrc & 0xFFFF_FFFFL);
-        bytes.set(buffer.addressOffset(), length);
-
         broken = true;
-        locator = segment.append(bytes);
-        broken = false;
+        return segment;
+    }
 
-        position = next;
-        crc = nextCrc;
-        segments.appended(next);
-        return next;
+    private long commit(final Segment segment, final int length) {
+        final UnsafeBuffer mapped = segment.mapped();
+        final int offset = segment.recordOffset();
+        crc = RecordAdapter.checksum(mapped, offset, length, segment.salt());
+        mapped.putInt(offset + MessageHeaderEncoder.crcEncodingOffset(), crc, ByteOrder.LITTLE_ENDIAN);
+        locator = segment.commit(length);
+        broken = false;
+        position++;
+        segments.appended(position);
+        return position;
     }
 
     /**

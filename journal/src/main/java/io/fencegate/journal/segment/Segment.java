@@ -1,5 +1,6 @@
 package io.fencegate.journal.segment;
 
+import org.agrona.BitUtil;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.disk.Background;
 import io.fencegate.journal.queue.SegmentId;
@@ -15,14 +16,14 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A segment that is being written: a Chronicle queue of one file, mapped once, whose space was allocated before. Its last
- * part is kept for raised fences, for when there is no space for a next segment.
+ * A segment that is being written: a Chronicle queue of one preallocated file. Records are stored in its mapping directly,
+ * in Chronicle's framing: the record first, and then the length word that commits it. The last part of the file is reserved
+ * for fences, for when there is no space for the next segment.
  *
- * <p>Appended to and read by the line's thread until that goes on in the next one; touched by the thread that tends the
- * segments, synced and closed by the one that seals them.
+ * <p>The event loop appends and reads until it moves to the next segment. Other threads prepare its pages, sync and close it.
  */
 public final class Segment {
-    /** What a document costs beside its record: its header, its padding, and the zeros that Chronicle writes behind it. */
+    /** Allows for a document's length word and padding, and for the zeros that end the queue. */
     private static final int OVERHEAD_LENGTH = 24;
 
     /** What the longest record costs. */
@@ -31,42 +32,26 @@ public final class Segment {
     /** One byte in so many is kept for raised fences. */
     private static final int FENCES_SHARE = 16;
 
-    private static final int WRITE_BACK_LENGTH = 1 << 20;
-    private static final int MS_SYNC = 4;
-    private static final int RANDOM = 1;
-    private static final int DONT_NEED = 4;
-    private static final int POPULATE_READ = 22;
-    private static final int POPULATE_WRITE = 23;
-
     private final SegmentId id;
     private final int salt;
     private final int length;
     private final FileChannel channel;
-    private final ExcerptAppender appender;
-    private final Bytes<?> written;
+    private final SegmentPages pages;
     private final UnsafeBuffer mapped;
     private final int writesEnd;
     private final AtomicInteger end = new AtomicInteger();
-    private int touched;
     private volatile long positionLast;
     private volatile Segment next;
 
-    /** Takes over a queue whose only document is the segment's header. */
-    Segment(
-            final SegmentId id,
-            final int salt,
-            final int length,
-            final boolean isForFences,
-            final FileChannel channel,
-            final ExcerptAppender appender) {
+    /** Takes over a queue whose only document, the segment's header, ends at {@code headerEnd}. */
+    Segment(final SegmentId id, final int salt, final boolean isForFences, final FileChannel channel, final SegmentPages pages, final int headerEnd) {
         this.id = id;
         this.salt = salt;
-        this.length = length;
         this.channel = channel;
-        this.appender = appender;
-        written = appender.wire().bytes();
-        mapped = new UnsafeBuffer(written.addressForRead(0), length);
-        end.set((int) written.writePosition());
+        this.pages = pages;
+        mapped = pages.buffer();
+        length = mapped.capacity();
+        end.set(BitUtil.align(headerEnd, Integer.BYTES));
         writesEnd = isForFences ? 0 : length - length / FENCES_SHARE;
     }
 
@@ -96,16 +81,35 @@ public final class Segment {
     }
 
     /**
-     * Appends a record. Line's thread. Whatever it throws leaves the queue in an unknown state.
+     * Appends a copy of a record.
      *
      * @param record that fits
      * @return locator of the record
+     * @deprecated encode the record in {@link #mapped()} at {@link #recordOffset()}, and {@link #commit} it
      */
+    @Deprecated
     public long append(final PointerBytesStore record) {
-        appender.writeBytes(record);
-        final long recordEnd = written.writePosition();
-        end.setRelease((int) recordEnd);
-        return SegmentLocator.of(id.number(), recordEnd - record.readRemaining() - Integer.BYTES);
+        final int recordLength = (int) record.readRemaining();
+        mapped.putBytes(recordOffset(), new UnsafeBuffer(record.addressForRead(record.readPosition()), recordLength), 0, recordLength);
+        return commit(recordLength);
+    }
+
+    /** {@return where in {@link #mapped()} the next record is to be stored} */
+    public int recordOffset() {
+        return end.getPlain() + Integer.BYTES;
+    }
+
+    /**
+     * Makes the record at {@link #recordOffset()} visible to readers.
+     *
+     * @param recordLength in bytes
+     * @return locator of the record
+     */
+    public long commit(final int recordLength) {
+        final int document = end.getPlain();
+        mapped.putIntRelease(document, recordLength);
+        end.setRelease(BitUtil.align(document + Integer.BYTES + recordLength, Integer.BYTES));
+        return SegmentLocator.of(id.number(), document);
     }
 
     /** The whole segment. @return valid for the line's thread until it goes on in the next segment */
@@ -139,42 +143,22 @@ public final class Segment {
         return positionLast;
     }
 
-    /**
-     * Maps the pages that the line will write soon, a few at a time, so that it does not fault. Where records are synced all
-     * the time they stay clean, for every sync would write them, and the line's faults are cheap ones.
-     */
-    synchronized int touchAhead(final int aheadLength, final boolean isSynced) {
-        final int wanted = (int) Math.min(length, (long) end.getAcquire() + aheadLength);
-        if (touched >= wanted || isLeft()) {
-            return 0;
-        }
-        if (isSynced && touched == 0) {
-            // Read-ahead would cache the file in folios of up to 2 MiB, and each sync writes a dirty folio whole.
-            PosixAPI.posix().madvise(mapped.addressOffset(), length, RANDOM);
-        }
-        final int step = Math.min(Background.STEP_LENGTH, length - touched);
-        // Where the kernel cannot do this, the line faults page by page, which costs time and nothing else.
-        PosixAPI.posix().madvise(mapped.addressOffset() + touched, step, isSynced ? POPULATE_READ : POPULATE_WRITE);
-        touched += step;
-        return 1;
+    void expectSyncs(final boolean areFrequent) {
+        pages.expectSyncs(areFrequent);
     }
 
-    /** Whether the line will soon come to pages that were not touched. */
-    boolean isLineNear(final int aheadLength) {
-        return touched - end.getAcquire() < aheadLength / 2;
+    /** Prepares a few of the pages that the event loop will write soon. Returns false if enough are ready. */
+    synchronized boolean preparePages() {
+        return !isLeft() && pages.prepareAhead(end.getAcquire());
     }
 
-    /**
-     * Writes records to disk step by step, for a sync that follows: of a whole segment it would keep a core busy for long.
-     * Errors are left to that sync, which is told of them as well.
-     */
+    boolean needsPagesSoon() {
+        return pages.isUrgent(end.getAcquire());
+    }
+
+    /** Writes the records to disk ahead of a sync, which reports any error. */
     void writeBack() {
-        final int writtenEnd = end.getAcquire();
-        for (int offset = 0; offset < writtenEnd; offset += WRITE_BACK_LENGTH) {
-            final int step = Math.min(WRITE_BACK_LENGTH, length - offset);
-            PosixAPI.posix().msync(mapped.addressOffset() + offset, step, MS_SYNC);
-            Background.rest();
-        }
+        pages.writeBack(end.getAcquire());
     }
 
     void sync() throws IOException {
@@ -182,25 +166,12 @@ public final class Segment {
     }
 
     /**
-     * Gives the mapped pages back step by step, where the line has left: closing does it at once, which takes the longer the
-     * more they are.
-     */
-    synchronized void unmap() {
-        final int mappedEnd = Math.max(touched, end.getAcquire());
-        for (int offset = 0; offset < mappedEnd; offset += Background.STEP_LENGTH) {
-            final int step = Math.min(Background.STEP_LENGTH, length - offset);
-            PosixAPI.posix().madvise(mapped.addressOffset() + offset, step, DONT_NEED);
-            Background.rest();
-        }
-    }
-
-    /**
      * Gives back the space that was not used, but for some behind the last record. Everything is on disk, and the line has
      * left: so nobody touches pages that are mapped no more.
      */
     synchronized void close(final long keptLength) throws IOException {
-        CloseHelper.closeAll(appender, appender.queue());
-        channel.truncate(((long) end.getAcquire() + Integer.BYTES - 1 & -Integer.BYTES) + keptLength);
+        pages.unmap();
+        channel.truncate(end.getAcquire() + keptLength);
         channel.close();
     }
 }

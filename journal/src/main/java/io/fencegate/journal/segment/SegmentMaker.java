@@ -32,8 +32,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on disk before anybody appends. A segment's queue is never opened for appends again, so no stale lock is ever met and
  * nothing is ever appended behind a hole.
  *
- * <p>The journal's only writer is so by the journal's own lock. Chronicle's would cost two atomic operations for each record,
- * and leave garbage on the line's thread for each segment, so the appender is left without.
+ * <p>Chronicle creates the queue and is then closed; {@link Segment} appends without it. The write position in the queue's
+ * header stays at the first document, and tailers scan on from there.
  *
  * <p>One thread at a time, never the line's.
  */
@@ -91,13 +91,31 @@ public final class SegmentMaker {
 
     private Segment make(final SegmentId id, final int length, final boolean isForFences) throws IOException {
         final Path queueDirectory = directory.segment(generation, id.number());
-        SingleChronicleQueue queue = null;
+        final Path file = directory.segmentFile(generation, id.number());
         FileChannel channel = null;
         try {
             Files.createDirectories(queueDirectory);
             FileSpace.allocate(queueDirectory.resolve(METADATA_FILE), METADATA_LENGTH);
             FileSpace.allocate(queueDirectory.resolve(PREPARED_FILE), length);
-            queue = SingleChronicleQueueBuilder.binary(queueDirectory)
+            final int salt = random.nextInt();
+            final int headerEnd = createQueue(queueDirectory, length, id, salt);
+            Background.rest();
+
+            channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            channel.force(true);
+            JournalDirectory.sync(queueDirectory);
+            JournalDirectory.sync(queueDirectory.getParent());
+            return new Segment(id, salt, isForFences, channel, new SegmentPages(file, length), headerEnd);
+        } catch (final IOException | RuntimeException e) {
+            CloseHelper.quietClose(channel);
+            directory.deleteSegment(generation, id.number());
+            throw e;
+        }
+    }
+
+    /** Returns the offset after the segment's header. */
+    private static int createQueue(final Path queueDirectory, final int length, final SegmentId id, final int salt) {
+        try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(queueDirectory)
                     .rollCycle(RollCycles.FAST_DAILY)
                     .indexSpacing(INDEX_SPACING)
                     .blockSize(length)
@@ -105,24 +123,10 @@ public final class SegmentMaker {
                     .timeoutMS(TIMEOUT_MS)
                     .syncMode(SyncMode.NONE)
                     .build();
+                ExcerptAppender appender = queue.createAppender()) {
             Background.rest();
-            final ExcerptAppender appender = queue.createAppender();
-            Background.rest();
-            appender.singleThreadedCheckDisabled(true);
-            final int salt = random.nextInt();
             writeHeader(appender, id, salt);
-            removeLock(appender);
-            Background.rest();
-            channel = FileChannel.open(
-                    directory.segmentFile(generation, id.number()), StandardOpenOption.READ, StandardOpenOption.WRITE);
-            channel.force(true);
-            JournalDirectory.sync(queueDirectory);
-            JournalDirectory.sync(queueDirectory.getParent());
-            return new Segment(id, salt, length, isForFences, channel, appender);
-        } catch (final IOException | RuntimeException e) {
-            CloseHelper.quietCloseAll(queue, channel);
-            directory.deleteSegment(generation, id.number());
-            throw e;
+            return (int) appender.wire().bytes().writePosition();
         }
     }
 
@@ -134,15 +138,6 @@ public final class SegmentMaker {
         final PointerBytesStore bytes = BytesStore.nativePointer();
         bytes.set(header.addressOffset(), header.capacity());
         appender.writeBytes(bytes);
-    }
-
-    private static void removeLock(final ExcerptAppender appender) {
-        try {
-            Jvm.getField(appender.getClass(), "writeLock").set(appender, WriteLock.NO_OP);
-        } catch (final IllegalAccessException e) {
-            throw new IllegalStateException(
-                    "unsupported Chronicle Queue version: cannot set the appender's writeLock", e);
-        }
     }
 
     /** Takes space behind the end of a segment's records. */

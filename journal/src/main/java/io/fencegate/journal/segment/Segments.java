@@ -29,7 +29,7 @@ public final class Segments implements AutoCloseable {
     /** Chronicle maps whole pages of the largest kind that it knows. */
     private static final int PAGE_LENGTH = 64 << 10;
 
-    private static final int TOUCH_AHEAD_LENGTH = 16 << 20;
+    
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
 
     private final SegmentMaker maker;
@@ -102,7 +102,7 @@ public final class Segments implements AutoCloseable {
     private Segment makeForStart(final int number) {
         try {
             isFull = !hasSpace();
-            return maker.make(number, isFull ? START_LENGTH : length, isFull);
+            return make(number, isFull ? START_LENGTH : length, isFull);
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     "cannot allocate the first segment of a new generation: store=" + store
@@ -121,6 +121,12 @@ public final class Segments implements AutoCloseable {
         if (!hasRoomForFence(recordLength)) {
             current.next(makeForStart(current.number() + 1));
         }
+    }
+
+    private Segment make(final int number, final int segmentLength, final boolean isForFences) throws IOException {
+        final Segment segment = maker.make(number, segmentLength, isForFences);
+        segment.expectSyncs(isSynced);
+        return segment;
     }
 
     private boolean hasSpace() throws IOException {
@@ -198,7 +204,7 @@ public final class Segments implements AutoCloseable {
      * @return work done
      */
     public int tend(final long nowNs) {
-        return prepare(nowNs) + touch();
+        return prepare(nowNs) + preparePages();
     }
 
     /**
@@ -213,10 +219,9 @@ public final class Segments implements AutoCloseable {
             return 0;
         }
         if (!isSynced) {
-            left.writeBack();
-        }
-        sync.seal(left);
-        left.unmap();
+left.writeBack();
+}
+sync.seal(left);
         close(left, 0);
         return 1;
     }
@@ -242,7 +247,7 @@ public final class Segments implements AutoCloseable {
                 full("free space would fall below the disk reserve", null);
                 return 0;
             }
-            last.next(maker.make(last.number() + 1, length, false));
+            last.next(make(last.number() + 1, length, false));
         } catch (final IOException e) {
             full("cannot create the next segment", e);
             return 0;
@@ -268,20 +273,16 @@ public final class Segments implements AutoCloseable {
         }
     }
 
-    private int touch() {
+    private int preparePages() {
         final Segment segment = current;
         final Segment next = segment.next();
-        int touched = segment.touchAhead(TOUCH_AHEAD_LENGTH, isSynced);
-        if (touched > 0 && segment.isLineNear(TOUCH_AHEAD_LENGTH)) {
-            return touched;
+        if (!segment.preparePages() && (next == null || !next.preparePages())) {
+            return 0;
         }
-        if (touched == 0 && next != null) {
-            touched = next.touchAhead(TOUCH_AHEAD_LENGTH, isSynced);
-        }
-        if (touched > 0) {
+        if (!segment.needsPagesSoon()) {
             Background.rest();
         }
-        return touched;
+        return 1;
     }
 
     /**

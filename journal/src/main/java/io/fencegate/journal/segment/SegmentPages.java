@@ -1,0 +1,101 @@
+package io.fencegate.journal.segment;
+
+import io.fencegate.journal.disk.Background;
+import java.io.IOException;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import net.openhft.posix.PosixAPI;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The memory mapping of a segment, and the background work that keeps page faults and TLB flushes away from the event loop.
+ * That work only saves time, so its errors are ignored. The mapping has a file descriptor of its own: the kernel reports a
+ * failed write-back once per descriptor, and the segment's sync must see it.
+ */
+final class SegmentPages {
+    private static final int STEP_LENGTH = 256 << 10;
+    private static final int HUGE_PAGE_LENGTH = 2 << 20;
+    private static final int AHEAD_LENGTH = 16 << 20;
+    private static final int SYNCED_AHEAD_LENGTH = 4 << 20;
+    private static final int MS_SYNC = 4;
+    private static final int MADV_RANDOM = 1;
+    private static final int MADV_DONTNEED = 4;
+    private static final int MADV_HUGEPAGE = 14;
+    private static final int MADV_POPULATE_READ = 22;
+    private static final int MADV_POPULATE_WRITE = 23;
+
+    private final MappedByteBuffer mapping;
+    private final UnsafeBuffer buffer;
+    private final int length;
+    private boolean isSynced;
+    private int prepared;
+
+    SegmentPages(final Path file, final int length) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, length);
+        }
+        this.buffer = new UnsafeBuffer(mapping);
+        this.length = length;
+    }
+
+    UnsafeBuffer buffer() {
+        return buffer;
+    }
+
+    /** A sync writes a dirty folio whole, so frequent syncs need small ones. Otherwise huge pages are the cheapest. */
+    void expectSyncs(final boolean areFrequent) {
+        isSynced = areFrequent;
+        advise(0, length, areFrequent ? MADV_RANDOM : MADV_HUGEPAGE);
+    }
+
+    /** Prepares the next few pages after the last record. Returns false if enough are ready. */
+    boolean prepareAhead(final int end) {
+        if (prepared >= Math.min(length, (long) end + aheadLength())) {
+            return false;
+        }
+        final int offset = Math.max(prepared, end & -STEP_LENGTH);
+        final int step = Math.min(STEP_LENGTH, length - offset);
+        advise(offset, step, MADV_POPULATE_WRITE);
+        if (isSynced) {
+            // The first write of an allocated block changes the file's metadata, which would slow the sync of a record.
+            writeBack(offset, step);
+            advise(offset, step, MADV_POPULATE_READ);
+        }
+        prepared = offset + step;
+        return true;
+    }
+
+    /** Whether appends will soon reach pages that are not prepared. */
+    boolean isUrgent(final int end) {
+        return prepared < length && prepared - end < aheadLength() / 2;
+    }
+
+    /** Writes a full segment in steps, so that its sync does not keep a core busy for long. */
+    void writeBack(final int end) {
+        for (int offset = 0; offset < end; offset += HUGE_PAGE_LENGTH) {
+            writeBack(offset, Math.min(HUGE_PAGE_LENGTH, length - offset));
+            Background.rest();
+        }
+    }
+
+    void unmap() {
+        BufferUtil.free(mapping);
+    }
+
+    /** Dropping the pages first takes one TLB flush. Write-back of mapped pages interrupts the event loop for each page. */
+    private void writeBack(final int offset, final int rangeLength) {
+        advise(offset, rangeLength, MADV_DONTNEED);
+        PosixAPI.posix().msync(buffer.addressOffset() + offset, rangeLength, MS_SYNC);
+    }
+
+    private void advise(final int offset, final int rangeLength, final int advice) {
+        PosixAPI.posix().madvise(buffer.addressOffset() + offset, rangeLength, advice);
+    }
+
+    private int aheadLength() {
+        return isSynced ? SYNCED_AHEAD_LENGTH : AHEAD_LENGTH;
+    }
+}
