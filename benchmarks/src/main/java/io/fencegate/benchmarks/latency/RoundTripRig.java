@@ -14,9 +14,11 @@ import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
+import io.fencegate.benchmarks.rig.PinnedLayout;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
+import io.fencegate.storage.Threading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -105,8 +107,10 @@ public final class RoundTripRig implements Rig {
             scratch.include(driver.directory());
             final SubjectConfig config = SubjectConfig.of(driver, scratch.directory(), MESSAGE_LENGTH, run.idling());
             try (EchoFloor floor = new EchoFloor(config);
-                    GatewaySubject gateway = new GatewaySubject(config)) {
+                    GatewaySubject gateway = new GatewaySubject(config);
+                    PinnedLayout layout = new PinnedLayout(run)) {
                 driver.take();
+                layout.apply(Threading.LINE, EchoFloor.THREAD_NAME);
                 return measure(run, gateway, floor);
             }
         }

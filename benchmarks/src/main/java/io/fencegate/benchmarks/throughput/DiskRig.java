@@ -40,6 +40,7 @@ import org.HdrHistogram.Histogram;
 public final class DiskRig implements Rig {
     private static final String ID = "P7";
     private static final Goal LATENCY = Goal.atMost(1.3);
+    private static final Goal SHARED_LATENCY = Goal.atMost(3);
     private static final Goal WRITES_PER_SYNC = Goal.atLeast(20);
     private static final int MESSAGE_LENGTH = 64;
     private static final int WRITERS = 64;
@@ -122,7 +123,7 @@ public final class DiskRig implements Rig {
         final Measure latency = Measure.ratio(
                         ID,
                         latencyOf(writers),
-                        writers == 1 ? LATENCY : Goal.reported(),
+                        writers == 1 ? LATENCY : SHARED_LATENCY,
                         pairs,
                         SyncedFlow::p50,
                         Names.GATEWAY_AND_FLOOR,

@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.throughput;
 
 import io.aeron.Aeron;
+import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.benchmarks.rig.GatedIdleStrategy;
@@ -9,6 +10,8 @@ import io.fencegate.benchmarks.rig.WriteStream;
 import io.fencegate.benchmarks.rig.WrongAnswerException;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.WriterConfig;
+import io.fencegate.cluster.driver.WakingDriver;
+import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
@@ -24,28 +27,19 @@ import io.fencegate.storage.session.SessionLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * A gateway in this process with an empty journal, one client of it over IPC, and that client's streams of writes. Limits
  * of sessions and fences are those that a gateway has if nobody says otherwise.
  *
- * <p>Client thread, but for the gateway's own threads: the line, which idles as it is told; the agent that admits, which
- * sleeps; and the agent that syncs, which sleeps too unless answers wait for it: then it idles as it does beside a line
- * that has a core of its own.
+ * <p>Used by the client thread. The gateway's threads wait as in the {@code pinned} profile, except that the configuration
+ * gives the event loop's idle strategy.
  */
 final class FlowGateway implements AutoCloseable {
     /** Writes that may be under way: what a gateway lets a session have unanswered. */
     static final int WINDOW = SessionLimits.DEFAULT.answersPendingMax();
 
-    private static final long HOUSEKEEPING_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long DRIVER_PARK_NS_MIN = TimeUnit.MICROSECONDS.toNanos(1);
-    private static final long DRIVER_PARK_NS_MAX = TimeUnit.MICROSECONDS.toNanos(100);
-    private static final int TERM_LENGTH = 16 << 20;
     private static final int RETRANSMIT_LENGTH = 16 << 20;
 
     private final GatedIdleStrategy gate;
@@ -61,10 +55,6 @@ final class FlowGateway implements AutoCloseable {
      */
     FlowGateway(final Config config) {
         gate = new GatedIdleStrategy(config.idling().strategy());
-        final Supplier<IdleStrategy> housekeeping =
-                () -> new BackoffIdleStrategy(1, 1, HOUSEKEEPING_PARK_NS, HOUSEKEEPING_PARK_NS);
-        final Supplier<IdleStrategy> sync =
-                config.durability() == Durability.DISK ? Threading.DEDICATED.sync() : housekeeping;
         try {
             gateway = Gateway.launch(
                     new GatewayConfig(
@@ -74,7 +64,7 @@ final class FlowGateway implements AutoCloseable {
                             config.durability(),
                             FenceLimits.DEFAULT,
                             SessionLimits.DEFAULT,
-                            new Threading(() -> gate, sync, housekeeping),
+                            Threading.SHARED.withLine(() -> gate),
                             SealKey.Source.of(),
                             CredentialBook.NONE),
                     (agent, cause) -> failure = "agent=" + agent + " cause=" + cause);
@@ -91,22 +81,23 @@ final class FlowGateway implements AutoCloseable {
     }
 
     /**
-     * Starts a media driver in this process. Over IPC it is not on the path of a message and only moves the limits of
-     * publications on; it sleeps up to a tenth of a millisecond between looks, and half a term buffer takes what is sent
-     * meanwhile. Buffers are taken and touched before the first message.
+     * Starts a media driver in this process, whose threads sleep until they are woken, as in the shipped profiles. Over IPC it
+     * only cleans term buffers and moves the limits of publications. Buffers are touched before the first message.
      *
      * @return the driver, whose directory goes when it is closed
      */
     static MediaDriver driver() {
         // For every Aeron client of this process that is made from now on.
         System.setProperty(Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME, "true");
-        return MediaDriver.launchEmbedded(new MediaDriver.Context()
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new BackoffIdleStrategy(10, 10, DRIVER_PARK_NS_MIN, DRIVER_PARK_NS_MAX))
-                .ipcTermBufferLength(TERM_LENGTH)
+        final String directory = CommonContext.generateRandomDirName();
+        final MediaDriver.Context context = new MediaDriver.Context()
+                .aeronDirectoryName(directory)
+                .threadingMode(ThreadingMode.SHARED_NETWORK)
+                .sharedNetworkThreadFactory(Thread::new)
                 .termBufferSparseFile(false)
                 .dirDeleteOnShutdown(true)
-                .warnIfDirectoryExists(false));
+                .warnIfDirectoryExists(false);
+        return MediaDriver.launch(WakingDriver.configure(context, new LocalDriver(directory)));
     }
 
     /** The streams. @return one for each writer */

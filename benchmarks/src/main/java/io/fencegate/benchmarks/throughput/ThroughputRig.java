@@ -8,11 +8,13 @@ import io.fencegate.benchmarks.measure.Measure.Names;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.benchmarks.measure.Spread;
 import io.fencegate.benchmarks.rig.Effort;
+import io.fencegate.benchmarks.rig.PinnedLayout;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.rig.Run;
 import io.fencegate.benchmarks.rig.Scratch;
 import io.fencegate.benchmarks.rig.WriteStream;
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ public final class ThroughputRig implements Rig {
     private static final String ID = "P3";
     private static final Goal GOAL = Goal.atLeast(0.6);
     private static final int MESSAGE_LENGTH = 64;
+    private static final int LONG_MESSAGE_LENGTH = 1024;
     private static final int RUN_IN_PART = 10;
     private static final int OFFERS_PER_TURN = 64;
 
@@ -84,14 +87,15 @@ public final class ThroughputRig implements Rig {
     private Measure measure(final Run run, final Size size) throws Exception {
         final int length = size.messageLength();
         final String what = "pipelined writes, IPC, " + length + " B, one writer";
-        final Goal goal = length == MESSAGE_LENGTH ? GOAL : Goal.reported();
+        final Goal goal = length == MESSAGE_LENGTH || length == LONG_MESSAGE_LENGTH ? GOAL : Goal.reported();
         final Optional<String> lack = room.lacks(run.directory(), Room.journaled(size.all(), length));
         if (lack.isPresent()) {
             return Measure.failed(ID, what, goal, lack.get());
         }
         final Paired<Flow> pairs;
         try (Scratch scratch = run.scratch();
-                MediaDriver driver = FlowGateway.driver()) {
+                MediaDriver driver = FlowGateway.driver();
+                PinnedLayout layout = new PinnedLayout(run)) {
             scratch.include(Path.of(driver.aeronDirectoryName()));
             final FlowGateway.Config config = new FlowGateway.Config(
                     driver.aeronDirectoryName(),
@@ -102,7 +106,9 @@ public final class ThroughputRig implements Rig {
                     run.idling());
             final Path floor = scratch.directory().resolve("floor");
             pairs = run.turns(size.warmups(), size.blocks())
-                    .run(() -> subject(config, size, run::isStopped), () -> floor(floor, size, run::isStopped));
+                    .run(
+                            () -> subject(config, size, () -> layout.apply(Threading.LINE), run::isStopped),
+                            () -> floor(floor, size, run::isStopped));
         }
         return withRates(
                         Measure.ratio(ID, what, goal, pairs, Flow::perSecond, Names.GATEWAY_AND_FLOOR, "writes/s"),
@@ -127,9 +133,11 @@ public final class ThroughputRig implements Rig {
     }
 
     /** One block of the gateway, of which nothing is left. */
-    static Flow subject(final FlowGateway.Config config, final Size size, final BooleanSupplier stopped)
+    static Flow subject(
+            final FlowGateway.Config config, final Size size, final Runnable pin, final BooleanSupplier stopped)
             throws IOException {
         try (FlowGateway gateway = new FlowGateway(config)) {
+            pin.run();
             final Patience patience = new Patience(config.idling().strategy());
             pump(gateway, size.runIn(), patience, stopped);
             final long startNs = System.nanoTime();
@@ -184,12 +192,13 @@ public final class ThroughputRig implements Rig {
         static List<Size> of(final Effort effort) {
             return switch (effort) {
                 case SMOKE -> List.of(new Size(MESSAGE_LENGTH, 0, 2, 10_000));
-                case QUICK -> List.of(new Size(MESSAGE_LENGTH, 2, 10, 400_000), new Size(1024, 2, 10, 100_000));
+                case QUICK ->
+                    List.of(new Size(MESSAGE_LENGTH, 12, 10, 400_000), new Size(LONG_MESSAGE_LENGTH, 4, 10, 100_000));
                 case FULL ->
                     List.of(
-                            new Size(MESSAGE_LENGTH, 4, 20, 1_000_000),
+                            new Size(MESSAGE_LENGTH, 12, 20, 1_000_000),
                             new Size(256, 2, 12, 600_000),
-                            new Size(1024, 2, 12, 200_000),
+                            new Size(LONG_MESSAGE_LENGTH, 2, 12, 200_000),
                             new Size(8192, 2, 12, 40_000));
             };
         }

@@ -69,9 +69,9 @@ class FlowRigsTest {
         try (MediaDriver driver = FlowGateway.driver()) {
             final ThroughputRig.Size size = new ThroughputRig.Size(LENGTH, 0, 1, 2_000);
             final FlowGateway.Config config = config(driver, Durability.PROCESS, 1);
-            final Flow flow = ThroughputRig.subject(config, size, () -> false);
+            final Flow flow = ThroughputRig.subject(config, size, () -> {}, () -> false);
             assertEquals(2_000, flow.writes());
-            final Flow stopped = ThroughputRig.subject(config, size, () -> true);
+            final Flow stopped = ThroughputRig.subject(config, size, () -> {}, () -> true);
             assertTrue(stopped.writes() < 2_000, "writes=" + stopped.writes());
         }
         assertNothingLeft();

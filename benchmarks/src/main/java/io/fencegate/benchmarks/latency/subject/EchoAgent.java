@@ -69,6 +69,6 @@ final class EchoAgent implements Agent {
 
     @Override
     public String roleName() {
-        return "floor-echo";
+        return EchoFloor.THREAD_NAME;
     }
 }

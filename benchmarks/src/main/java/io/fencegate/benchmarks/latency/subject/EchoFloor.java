@@ -31,6 +31,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Client thread, but for {@link EchoAgent}.
  */
 public final class EchoFloor implements Subject {
+    /** The name of the echoing thread. */
+    public static final String THREAD_NAME = "floor-echo";
+
     private static final int PING_STREAM = 9001;
     private static final int PONG_STREAM = 9002;
     private static final int FRAGMENTS_MAX = 10;

@@ -15,15 +15,10 @@ import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
-import io.fencegate.storage.durability.Durability;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
 
 /**
  * What a write costs with Fencegate in it: offered by a client, checked against the fence, journaled, and answered. Each
@@ -37,7 +32,7 @@ import org.agrona.concurrent.IdleStrategy;
  * as in a gateway whose line has a core of its own.
  */
 public final class GatewaySubject implements Subject {
-    private static final long HOUSEKEEPING_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private static final String RESOURCE = "benchmarks/";
 
     private final List<FencegateClient> clients = new ArrayList<>();
@@ -95,11 +90,7 @@ public final class GatewaySubject implements Subject {
     }
 
     private Threading threading() {
-        final Supplier<IdleStrategy> housekeeping =
-                () -> new BackoffIdleStrategy(1, 1, HOUSEKEEPING_PARK_NS, HOUSEKEEPING_PARK_NS);
-        final Supplier<IdleStrategy> sync =
-                config.durability() == Durability.DISK ? Threading.DEDICATED.sync() : housekeeping;
-        return new Threading(() -> gate, sync, housekeeping).withThreads(work -> {
+        return Threading.SHARED.withLine(() -> gate).withThreads(work -> {
             final Thread thread = new Thread(work);
             threads.add(thread);
             return thread;

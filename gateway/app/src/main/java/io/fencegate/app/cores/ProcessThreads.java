@@ -25,15 +25,21 @@ public final class ProcessThreads {
         int sched_setaffinity(int threadId, long maskLength, long[] mask);
     }
 
-    /** One thread, with the CPUs on which it may run. */
-    record Task(int id, String name, Set<Integer> cpus) {}
+    /**
+     * One thread.
+     *
+     * @param id the kernel's
+     * @param name the first 15 characters
+     * @param cpus on which it may run
+     */
+    public record Task(int id, String name, Set<Integer> cpus) {}
 
     private final Libc libc =
             LibraryLoader.create(Libc.class).load(Platform.getNativePlatform().getStandardCLibraryName());
     private final LinuxHost host = new LinuxHost();
 
-    /** Lists the threads; one that ends meanwhile is left out. */
-    List<Task> list() {
+    /** {@return the threads, without any that ends meanwhile} */
+    public List<Task> list() {
         try (Stream<Path> tasks = Files.list(TASKS)) {
             return tasks.flatMap(task -> read(task).stream()).toList();
         } catch (final IOException ex) {
@@ -42,8 +48,14 @@ public final class ProcessThreads {
         }
     }
 
-    /** Sets a thread's affinity; id 0 is the calling thread. Returns false if the kernel refuses. */
-    boolean tryMove(final int threadId, final Set<Integer> cpus) {
+    /**
+     * Sets a thread's affinity.
+     *
+     * @param threadId 0 for the calling thread
+     * @param cpus on which it may run
+     * @return false if the kernel refuses
+     */
+    public boolean tryMove(final int threadId, final Set<Integer> cpus) {
         final BitSet mask = new BitSet();
         cpus.forEach(mask::set);
         final long[] words = mask.toLongArray();

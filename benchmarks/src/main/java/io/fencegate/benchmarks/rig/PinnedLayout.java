@@ -1,0 +1,59 @@
+package io.fencegate.benchmarks.rig;
+
+import io.fencegate.app.cores.ProcessThreads;
+import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.CorePlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Places this process's threads as the {@code pinned} profile does: those that serve requests on the event loop's core, and
+ * all others elsewhere. Does nothing in a smoke run, without spinning, or where the profile cannot work.
+ */
+public final class PinnedLayout implements AutoCloseable {
+    private final Optional<CorePlan> plan;
+    private final ProcessThreads threads = new ProcessThreads();
+    private Set<Integer> original;
+
+    /**
+     * Plans, and moves no thread yet.
+     *
+     * @param run whose effort and idle strategy decide
+     */
+    public PinnedLayout(final Run run) {
+        plan = run.effort() == Effort.SMOKE || run.idling() != Idling.SPIN ? Optional.empty() : plan();
+    }
+
+    /**
+     * Moves the threads that exist now.
+     *
+     * @param serverNames of the threads for the event loop's core, which must not spin at the same time
+     */
+    public void apply(final String... serverNames) {
+        plan.ifPresent(cores -> {
+            final List<ProcessThreads.Task> tasks = threads.list();
+            original = original == null ? tasks.get(0).cpus() : original;
+            for (final ProcessThreads.Task task : tasks) {
+                final boolean isServer = List.of(serverNames).contains(task.name());
+                threads.tryMove(task.id(), isServer ? Set.of(cores.eventLoop().id()) : cores.others());
+            }
+        });
+    }
+
+    /** Restores the affinity. */
+    @Override
+    public void close() {
+        if (original != null) {
+            threads.list().forEach(task -> threads.tryMove(task.id(), original));
+        }
+    }
+
+    private static Optional<CorePlan> plan() {
+        try {
+            return Optional.of(CorePlan.of(new LinuxHost()::text, Optional.empty()));
+        } catch (final IllegalArgumentException unusable) {
+            return Optional.empty();
+        }
+    }
+}
