@@ -1,6 +1,5 @@
 package io.fencegate.journal;
 
-import java.nio.ByteOrder;
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
@@ -10,8 +9,7 @@ import io.fencegate.journal.queue.RecordAdapter;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.segment.Segment;
 import io.fencegate.journal.segment.Segments;
-import net.openhft.chronicle.bytes.BytesStore;
-import net.openhft.chronicle.bytes.PointerBytesStore;
+import java.nio.ByteOrder;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,8 +27,7 @@ public final class JournalAppender {
     private final long generation;
     private final UnsafeBuffer buffer =
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.RECORD_LENGTH_MAX, Long.BYTES));
-    
-    
+
     private final RecordHeadEncoder head = new RecordHeadEncoder().wrap(buffer, JournalLimits.HEADER_LENGTH);
     private final RecordEncoder encoder = new RecordEncoder();
     private final RaisedFence anonymousFence = new RaisedFence();
@@ -38,6 +35,7 @@ public final class JournalAppender {
     private long position;
     private int crc;
     private long locator;
+    private long prefetchedPosition;
     private boolean broken;
 
     JournalAppender(final JournalParts parts, final long generation, final long position, final int crc) {
@@ -55,6 +53,14 @@ public final class JournalAppender {
      */
     public void timestampNs(final long epochNs) {
         timestampNs = epochNs;
+    }
+
+    /** Loads the cache lines of the next record, so that its append does not wait for memory. Call it between requests. */
+    public void prefetch() {
+        if (prefetchedPosition != position) {
+            prefetchedPosition = position;
+            segments.current().prefetch();
+        }
     }
 
     void appendGenerationStarted(final long journalId, final long floor) {
@@ -84,7 +90,8 @@ public final class JournalAppender {
         RecordEncoder.checkLength("payload", length, WireLimits.PAYLOAD_LENGTH_MAX);
         final int recordLength = JournalLimits.ACCEPTED_FIXED_LENGTH + length;
         final Segment segment = claim(recordLength, false);
-        next().wrap(segment.mapped(), segment.recordOffset()).encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
+        next().wrap(segment.mapped(), segment.recordOffset())
+                .encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
         return commit(segment, recordLength);
     }
 

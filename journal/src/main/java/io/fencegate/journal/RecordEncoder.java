@@ -8,9 +8,10 @@ import io.fencegate.codecs.journal.GenerationStartedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
 import io.fencegate.codecs.journal.RecordHeadEncoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
-import io.fencegate.codecs.journal.WriteAcceptedEncoder;
+import io.fencegate.journal.queue.AcceptedRecord;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -30,7 +31,7 @@ public final class RecordEncoder {
     private final GenerationStartedEncoder started = new GenerationStartedEncoder();
     private final FenceRaisedEncoder raised = new FenceRaisedEncoder();
     private final FenceReclaimedEncoder reclaimed = new FenceReclaimedEncoder();
-    private final WriteAcceptedEncoder accepted = new WriteAcceptedEncoder();
+
     private final RequestRefusedEncoder refused = new RequestRefusedEncoder();
     private MutableDirectBuffer buffer;
     private int offset;
@@ -111,12 +112,25 @@ public final class RecordEncoder {
             final int payloadOffset,
             final int payloadLength) {
         checkLength("payload", payloadLength, WireLimits.PAYLOAD_LENGTH_MAX);
-        accepted.wrapAndApplyHeader(buffer, offset, header)
-                .token(token)
-                .sequence(sequence)
-                .payloadCrc(payloadCrc & 0xFFFF_FFFFL)
-                .putPayload(payload, payloadOffset, payloadLength);
-        return finish(handle, accepted.limit());
+        final int length = AcceptedRecord.PAYLOAD + payloadLength;
+        buffer.checkLimit(offset + length);
+        buffer.boundsCheck(offset, length);
+        final byte[] array = buffer.byteArray();
+        final long at = buffer.addressOffset() + offset;
+        UnsafeApi.putInt(array, at + AcceptedRecord.CRC, 0);
+        UnsafeApi.putInt(array, at + AcceptedRecord.LENGTH, length);
+        UnsafeApi.putLong(array, at + AcceptedRecord.TYPE, AcceptedRecord.TYPE_WORD);
+        UnsafeApi.putLong(array, at + AcceptedRecord.POSITION, position);
+        UnsafeApi.putLong(array, at + AcceptedRecord.SYNCED_POSITION, syncedPosition);
+        UnsafeApi.putLong(array, at + AcceptedRecord.TIMESTAMP, timestampNs);
+        UnsafeApi.putInt(array, at + AcceptedRecord.PREVIOUS_CRC, previousCrc);
+        UnsafeApi.putInt(array, at + AcceptedRecord.HANDLE, handle);
+        UnsafeApi.putLong(array, at + AcceptedRecord.TOKEN, token);
+        UnsafeApi.putLong(array, at + AcceptedRecord.SEQUENCE, sequence);
+        UnsafeApi.putInt(array, at + AcceptedRecord.PAYLOAD_CRC, payloadCrc);
+        UnsafeApi.putInt(array, at + AcceptedRecord.PAYLOAD_LENGTH, payloadLength);
+        buffer.putBytes(offset + AcceptedRecord.PAYLOAD, payload, payloadOffset, payloadLength);
+        return length;
     }
 
     /**

@@ -14,6 +14,7 @@ import io.fencegate.codecs.journal.RequestRefusedDecoder;
 import io.fencegate.codecs.journal.WriteAcceptedDecoder;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.ByteOrder;
+import org.agrona.UnsafeApi;
 import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -73,6 +74,48 @@ public final class RecordAdapter {
      * @return length of the record in bytes, 0 if this is none
      */
     public int decode(final UnsafeBuffer buffer, final int offset, final int available, final RecordView record) {
+        final int length = tryDecodeAccepted(buffer, offset, available, record);
+        return length > 0 ? length : decodeAny(buffer, offset, available, record);
+    }
+
+    /** Returns 0 unless the record is a well-formed accepted write of the newest version. */
+    private int tryDecodeAccepted(
+            final UnsafeBuffer buffer, final int offset, final int available, final RecordView record) {
+        if (available < AcceptedRecord.PAYLOAD
+                || offset < 0
+                || available > buffer.capacity() - offset
+                || buffer.byteArray() != null) {
+            return 0;
+        }
+        final long at = buffer.addressOffset() + offset;
+        final int length = UnsafeApi.getInt(at + AcceptedRecord.LENGTH);
+        final int payloadLength = length - AcceptedRecord.PAYLOAD;
+        if (UnsafeApi.getLong(at + AcceptedRecord.TYPE) != AcceptedRecord.TYPE_WORD
+                || length < AcceptedRecord.PAYLOAD
+                || length > available
+                || UnsafeApi.getInt(at + AcceptedRecord.PAYLOAD_LENGTH) != payloadLength) {
+            return 0;
+        }
+        final int computed = checksum(buffer, offset, length, salt);
+        record.accepted(buffer, offset, length, payloadLength)
+                .position(
+                        UnsafeApi.getLong(at + AcceptedRecord.POSITION),
+                        UnsafeApi.getLong(at + AcceptedRecord.SYNCED_POSITION))
+                .timestampNs(UnsafeApi.getLong(at + AcceptedRecord.TIMESTAMP))
+                .handle(UnsafeApi.getInt(at + AcceptedRecord.HANDLE))
+                .grant(UnsafeApi.getLong(at + AcceptedRecord.TOKEN), 0, 0)
+                .write(
+                        UnsafeApi.getLong(at + AcceptedRecord.SEQUENCE),
+                        UnsafeApi.getInt(at + AcceptedRecord.PAYLOAD_CRC))
+                .chain(
+                        UnsafeApi.getInt(at + AcceptedRecord.PREVIOUS_CRC),
+                        UnsafeApi.getInt(at + AcceptedRecord.CRC),
+                        computed)
+                .found(0, 0);
+        return length;
+    }
+
+    private int decodeAny(final UnsafeBuffer buffer, final int offset, final int available, final RecordView record) {
         if (available < JournalLimits.RECORD_LENGTH_MIN) {
             record.defect("record is too short: length=" + available);
             return 0;

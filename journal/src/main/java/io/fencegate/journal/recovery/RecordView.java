@@ -93,6 +93,23 @@ public final class RecordView {
     }
 
     /**
+     * Internal: makes this an accepted write. After another accepted write it clears nothing, so the caller sets every
+     * field that such a record has.
+     *
+     * @param buffer that holds the encoded record
+     * @param offset of its first byte
+     * @param length of the record
+     * @param payloadLength of the payload, which ends the record
+     * @return this view
+     */
+    public RecordView accepted(final DirectBuffer buffer, final int offset, final int length, final int payloadLength) {
+        if (kind != Kind.WRITE_ACCEPTED) {
+            clear(Kind.WRITE_ACCEPTED);
+        }
+        return encoded(buffer, offset, length).bytes(buffer, offset + length - payloadLength, payloadLength);
+    }
+
+    /**
      * Internal: resets this view to describe undecodable data.
      *
      * @param reason a human-readable description, with values as {@code name=value}

@@ -1,18 +1,13 @@
 package io.fencegate.journal.segment;
 
-import org.agrona.BitUtil;
 import io.fencegate.codecs.JournalLimits;
-import io.fencegate.journal.disk.Background;
 import io.fencegate.journal.queue.SegmentId;
 import io.fencegate.journal.queue.SegmentLocator;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.atomic.AtomicInteger;
-import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.bytes.PointerBytesStore;
-import net.openhft.chronicle.queue.ExcerptAppender;
-import net.openhft.posix.PosixAPI;
-import org.agrona.CloseHelper;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -32,6 +27,8 @@ public final class Segment {
     /** One byte in so many is kept for raised fences. */
     private static final int FENCES_SHARE = 16;
 
+    private static final int PREFETCH_LENGTH = 4 * BitUtil.CACHE_LINE_LENGTH;
+
     private final SegmentId id;
     private final int salt;
     private final int length;
@@ -44,7 +41,13 @@ public final class Segment {
     private volatile Segment next;
 
     /** Takes over a queue whose only document, the segment's header, ends at {@code headerEnd}. */
-    Segment(final SegmentId id, final int salt, final boolean isForFences, final FileChannel channel, final SegmentPages pages, final int headerEnd) {
+    Segment(
+            final SegmentId id,
+            final int salt,
+            final boolean isForFences,
+            final FileChannel channel,
+            final SegmentPages pages,
+            final int headerEnd) {
         this.id = id;
         this.salt = salt;
         this.channel = channel;
@@ -90,7 +93,11 @@ public final class Segment {
     @Deprecated
     public long append(final PointerBytesStore record) {
         final int recordLength = (int) record.readRemaining();
-        mapped.putBytes(recordOffset(), new UnsafeBuffer(record.addressForRead(record.readPosition()), recordLength), 0, recordLength);
+        mapped.putBytes(
+                recordOffset(),
+                new UnsafeBuffer(record.addressForRead(record.readPosition()), recordLength),
+                0,
+                recordLength);
         return commit(recordLength);
     }
 
@@ -110,6 +117,14 @@ public final class Segment {
         mapped.putIntRelease(document, recordLength);
         end.setRelease(BitUtil.align(document + Integer.BYTES + recordLength, Integer.BYTES));
         return SegmentLocator.of(id.number(), document);
+    }
+
+    /** Loads the cache lines that follow the last record. Event loop only. */
+    public void prefetch() {
+        final int limit = Math.min(length, end.getPlain() + PREFETCH_LENGTH);
+        for (int offset = end.getPlain(); offset < limit; offset += BitUtil.CACHE_LINE_LENGTH) {
+            mapped.getByteVolatile(offset);
+        }
     }
 
     /** The whole segment. @return valid for the line's thread until it goes on in the next segment */

@@ -17,12 +17,10 @@ import java.time.Instant;
 import net.openhft.chronicle.bytes.BytesStore;
 import net.openhft.chronicle.bytes.PointerBytesStore;
 import net.openhft.chronicle.bytes.SyncMode;
-import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.RollCycles;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
-import net.openhft.chronicle.queue.impl.single.WriteLock;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -116,13 +114,13 @@ public final class SegmentMaker {
     /** Returns the offset after the segment's header. */
     private static int createQueue(final Path queueDirectory, final int length, final SegmentId id, final int salt) {
         try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(queueDirectory)
-                    .rollCycle(RollCycles.FAST_DAILY)
-                    .indexSpacing(INDEX_SPACING)
-                    .blockSize(length)
-                    .timeProvider(() -> QUEUE_TIME_MS)
-                    .timeoutMS(TIMEOUT_MS)
-                    .syncMode(SyncMode.NONE)
-                    .build();
+                        .rollCycle(RollCycles.FAST_DAILY)
+                        .indexSpacing(INDEX_SPACING)
+                        .blockSize(length)
+                        .timeProvider(() -> QUEUE_TIME_MS)
+                        .timeoutMS(TIMEOUT_MS)
+                        .syncMode(SyncMode.NONE)
+                        .build();
                 ExcerptAppender appender = queue.createAppender()) {
             Background.rest();
             writeHeader(appender, id, salt);

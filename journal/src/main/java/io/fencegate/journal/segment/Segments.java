@@ -29,7 +29,6 @@ public final class Segments implements AutoCloseable {
     /** Chronicle maps whole pages of the largest kind that it knows. */
     private static final int PAGE_LENGTH = 64 << 10;
 
-    
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
 
     private final SegmentMaker maker;
@@ -219,9 +218,9 @@ public final class Segments implements AutoCloseable {
             return 0;
         }
         if (!isSynced) {
-left.writeBack();
-}
-sync.seal(left);
+            left.writeBack();
+        }
+        sync.seal(left);
         close(left, 0);
         return 1;
     }

@@ -55,6 +55,30 @@ class SegmentFileTest implements RecoveryHandler {
         assertEquals(2, disk.segments(1).size());
     }
 
+    @Test
+    void chroniclesOwnTailerFollowsALiveSegmentAndFindsItsEnd() {
+        disk = new JournalDirectory(directory);
+        final UnsafeBuffer document = new UnsafeBuffer(ByteBuffer.allocateDirect(JournalLimits.RECORD_LENGTH_MAX));
+        try (Journal journal = Journal.open(new JournalConfig(directory, 1 << 20, 0, 64 << 10), this);
+                SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(disk.segment(1, 1))
+                        .readOnly(true)
+                        .build();
+                ExcerptTailer tailer = queue.createTailer()) {
+            for (int length = 0; length < 100; length++) {
+                journal.appender().appendAccepted(0, 1, length + 1, 0, document, 0, length);
+            }
+            assertEquals(102, queue.entryCount(), "the header, the generation's start and the writes");
+            assertTrue(tailer.moveToIndex(queue.firstIndex() + 9));
+            assertEquals(JournalLimits.ACCEPTED_FIXED_LENGTH + 7, next(tailer, document));
+            assertEquals(0, next(tailer.toEnd(), document));
+
+            journal.appender().appendAccepted(0, 1, 101, 0, document, 0, 501);
+
+            assertEquals(JournalLimits.ACCEPTED_FIXED_LENGTH + 501, next(tailer, document));
+            assertEquals(queue.firstIndex() + 102, queue.lastIndex());
+        }
+    }
+
     private long write() {
         final Random random = new Random(42);
         final UnsafeBuffer payload = new UnsafeBuffer(ByteBuffer.allocateDirect(64 << 10));

@@ -14,11 +14,14 @@ public final class PayloadCrc {
     public static final int DELETION = -1;
 
     private static final int POLYNOMIAL_REVERSED = 0x82F63B78;
-    private static final int[] TABLE = new int[256];
+    private static final int BYTE_VALUES = 256;
+
+    /** One table for each byte of a word, the last byte's first, so that the four lookups do not wait for each other. */
+    private static final int[] TABLE = new int[Integer.BYTES * BYTE_VALUES];
 
     static {
         for (int i = 0; i < TABLE.length; i++) {
-            int crc = i;
+            int crc = i < BYTE_VALUES ? i : TABLE[i - BYTE_VALUES];
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 crc = (crc & 1) == 0 ? crc >>> 1 : (crc >>> 1) ^ POLYNOMIAL_REVERSED;
             }
@@ -63,11 +66,11 @@ public final class PayloadCrc {
      * @return after it
      */
     public static int fold(final int runningCrc, final int payloadCrc) {
-        int crc = ~runningCrc ^ payloadCrc;
-        for (int i = 0; i < Integer.BYTES; i++) {
-            crc = TABLE[crc & 0xFF] ^ (crc >>> Byte.SIZE);
-        }
-        return ~crc;
+        final int bits = ~runningCrc ^ payloadCrc;
+        return ~(TABLE[3 * BYTE_VALUES + (bits & 0xFF)]
+                ^ TABLE[2 * BYTE_VALUES + (bits >>> 8 & 0xFF)]
+                ^ TABLE[BYTE_VALUES + (bits >>> 16 & 0xFF)]
+                ^ TABLE[bits >>> 24]);
     }
 
     /**
