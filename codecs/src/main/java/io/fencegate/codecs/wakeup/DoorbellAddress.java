@@ -29,6 +29,11 @@ public record DoorbellAddress(Path directory, String name) {
         return new DoorbellAddress(Path.of(aeronDirectory), "driver");
     }
 
+    /** The doorbell of a driver's conductor, if that has its own thread. @param aeronDirectory of the driver @return its address */
+    public static DoorbellAddress ofConductor(final String aeronDirectory) {
+        return new DoorbellAddress(Path.of(aeronDirectory), "conductor");
+    }
+
     /** The doorbell of a gateway's event loop. @param aeronDirectory of its media driver @return its address */
     public static DoorbellAddress ofGateway(final String aeronDirectory) {
         return new DoorbellAddress(Path.of(aeronDirectory), "gateway");

@@ -9,8 +9,6 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.fencegate.codecs.GatewayStreams;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.codecs.wakeup.DoorbellAddress;
-import io.fencegate.codecs.wakeup.DoorbellRinger;
 import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
 import java.util.function.Consumer;
@@ -33,8 +31,7 @@ public final class GatewayConnection implements AutoCloseable {
     private final int requestStreamId;
     private final long answersId;
     private final DriverAccess driver;
-    private final DoorbellRinger eventLoop;
-    private boolean hasSent;
+    private final IpcWakeUps ipc;
     private long requestsId = Aeron.NULL_VALUE;
     private Subscription answers;
     private ExclusivePublication requests;
@@ -57,7 +54,7 @@ public final class GatewayConnection implements AutoCloseable {
         this.answersId = aeron.asyncAddSubscription(gateway.answers(), answerStreamId);
         final String aeronDirectory = aeron.context().aeronDirectoryName();
         this.driver = new DriverAccess(aeronDirectory);
-        this.eventLoop = new DoorbellRinger(DoorbellAddress.ofGateway(aeronDirectory));
+        this.ipc = new IpcWakeUps(aeronDirectory);
         driver.wake();
     }
 
@@ -151,27 +148,25 @@ public final class GatewayConnection implements AutoCloseable {
      */
     public boolean isSent(final long position) {
         if (position > 0) {
-            announceRequest();
+            announceRequest(position);
             return true;
         }
         driver.wake();
+        if (position == Publication.BACK_PRESSURED && gateway.isIpc()) {
+            ipc.onBackPressure();
+        }
         if (position != Publication.BACK_PRESSURED && position != Publication.ADMIN_ACTION) {
             lost.accept("ended=requests reason=" + Publication.errorString(position));
         }
         return false;
     }
 
-    private void announceRequest() {
-        if (!gateway.isIpc()) {
+    private void announceRequest(final long position) {
+        if (gateway.isIpc()) {
+            ipc.onSent(requests, position);
+        } else {
             driver.onPublished();
-            return;
         }
-        if (!hasSent) {
-            // Only now is it certain that the gateway, and so its doorbell, is there.
-            hasSent = true;
-            eventLoop.connect();
-        }
-        eventLoop.ring();
     }
 
     /** Whether the gateway takes requests. @return false before it does, while this client logs in, and after */
@@ -204,7 +199,7 @@ public final class GatewayConnection implements AutoCloseable {
             return;
         }
         isClosed = true;
-        CloseHelper.quietCloseAll(driver, eventLoop, requests, answers);
+        CloseHelper.quietCloseAll(driver, ipc, requests, answers);
         if (!aeron.isClosed()) {
             CloseHelper.quietClose(this::forgetWhatIsNotAdded);
         }

@@ -5,12 +5,16 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.codecs.idle.WakeIdleStrategy;
 import io.fencegate.codecs.idle.WorkCountIdleStrategy;
+import io.fencegate.codecs.wakeup.Doorbell;
+import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.LocalDriver;
+import java.util.Objects;
+import java.util.concurrent.ThreadFactory;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Sets a server's media driver up to sleep until it has work, as a {@link LocalDriver}. Any thread. */
 public final class WakingDriver {
-    /** Nobody wakes a separate conductor, and a burst of writes waits for it to move the publication's limit. */
+    /** Only IPC clients wake a separate conductor. Other bursts wait for it to move a publication's limit. */
     private static final long CONDUCTOR_SLEEP_MAX_MS = 4;
 
     private WakingDriver() {}
@@ -39,14 +43,27 @@ public final class WakingDriver {
                     .sharedIdleStrategy(driver.idleStrategy());
         }
         if (System.getProperty(Configuration.CONDUCTOR_IDLE_STRATEGY_PROP_NAME) == null) {
-            context.conductorIdleStrategy(conductorIdleStrategy(driver));
+            sleepOnDoorbell(context, driver);
         }
         return context.sharedNetworkThreadFactory(driver.threadFactory(context.sharedNetworkThreadFactory()))
                 .sharedNetworkIdleStrategy(driver.idleStrategy());
     }
 
-    private static IdleStrategy conductorIdleStrategy(final LocalDriver driver) {
-        final IdleStrategy idle = WakeIdleStrategy.timerOnly().sleepAtMost(CONDUCTOR_SLEEP_MAX_MS);
+    private static void sleepOnDoorbell(final MediaDriver.Context context, final LocalDriver driver) {
+        final ThreadFactory threads = Objects.requireNonNullElse(context.conductorThreadFactory(), Thread::new);
+        final Doorbell doorbell = new Doorbell();
+        context.conductorIdleStrategy(conductorIdleStrategy(doorbell, driver)).conductorThreadFactory(conductor -> {
+            doorbell.listen(DoorbellAddress.ofConductor(context.aeronDirectoryName()));
+            return threads.newThread(() -> {
+                try (doorbell) {
+                    conductor.run();
+                }
+            });
+        });
+    }
+
+    private static IdleStrategy conductorIdleStrategy(final Doorbell doorbell, final LocalDriver driver) {
+        final IdleStrategy idle = new WakeIdleStrategy(doorbell, 0).sleepAtMost(CONDUCTOR_SLEEP_MAX_MS);
         return new WorkCountIdleStrategy(workCount -> {
             if (workCount > 0 && !driver.isPolled()) {
                 driver.wake();
