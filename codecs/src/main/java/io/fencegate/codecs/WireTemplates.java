@@ -5,11 +5,13 @@ import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
+import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PendingWriteDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Template ids of the requests to a gateway as plain numbers: a {@code RequestRefused} names what it refuses.
@@ -52,5 +54,23 @@ public final class WireTemplates {
     /** Whether a message asks for a last record. @param templateId of the message @return true for either read */
     public static boolean isRead(final int templateId) {
         return templateId == READ || templateId == READ_BY_HANDLE;
+    }
+
+    /**
+     * Encodes a message header, so that the commonest message is recognised with one comparison.
+     *
+     * @param templateId of the message
+     * @param blockLength in the newest version
+     * @return the header of that version, as a little-endian word
+     */
+    public static long headerOf(final int templateId, final int blockLength) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH]);
+        new MessageHeaderEncoder()
+                .wrap(buffer, 0)
+                .blockLength(blockLength)
+                .templateId(templateId)
+                .schemaId(MessageHeaderEncoder.SCHEMA_ID)
+                .version(MessageHeaderEncoder.SCHEMA_VERSION);
+        return buffer.getLong(0, MessageHeaderEncoder.BYTE_ORDER);
     }
 }

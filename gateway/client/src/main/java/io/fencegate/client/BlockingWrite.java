@@ -145,7 +145,10 @@ final class BlockingWrite {
      */
     private void pass() {
         try {
-            final int workCount = link.poll();
+            int workCount = link.gateway().pollResponses();
+            if (!window.hasAnswer()) {
+                workCount += link.poll();
+            }
             if (!window.hasAnswer()) {
                 // Not beside an answer: it would be hidden by what a listener throws, and the record written again.
                 timer.idle(workCount);

@@ -93,7 +93,14 @@ public final class FencedWriter implements AutoCloseable {
     public int poll(final WriteListener listener, final int limit) {
         thread.enterAlone();
         try {
-            return link.isClosed() ? 0 : link.poll() + tell(listener, limit);
+            if (link.isClosed()) {
+                return 0;
+            }
+            final int received = link.gateway().pollResponses();
+            if (received == 0) {
+                return link.poll() + tell(listener, limit);
+            }
+            return received + tell(listener, limit) + link.poll();
         } finally {
             thread.exit(true);
         }

@@ -138,6 +138,11 @@ final class GatewayLink implements SessionPort, AutoCloseable {
         return pollSession(nowNs) + writers.work(nowNs, this);
     }
 
+    /** Takes in responses and does nothing else, so that they need not wait for the clock and the timeouts. */
+    int pollResponses() {
+        return session == null ? 0 : session.pollResponses();
+    }
+
     /** A duty cycle for one writer. */
     int poll(final WriterSession writer) {
         final long nowNs = timer.nowNs();
@@ -156,7 +161,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
             return isClosed || !backoff.mayTry(nowNs) || !isNeeded() ? 0 : connect(nowNs);
         }
         final boolean wasActive = session.isActive();
-        final int workCount = session.poll(System.nanoTime());
+        final int workCount = session.poll(timer.realNs());
         if (session.isActive()) {
             if (!wasActive) {
                 onWelcome();
@@ -177,7 +182,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
         if (session == null) {
             return 0;
         }
-        final int workCount = session.poll(System.nanoTime());
+        final int workCount = session.poll(timer.realNs());
         if (session.isLost()) {
             lossReason = session.lossReason();
             if (session.hasServed()) {

@@ -2,6 +2,7 @@ package io.fencegate.client.gateway;
 
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.LastRecordDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.OpenRefusedDecoder;
@@ -20,11 +21,15 @@ import org.agrona.DirectBuffer;
  * <p>The client's thread.
  */
 final class AnswerAdapter implements FragmentHandler {
+    private static final int ACCEPTED_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + WriteAcceptedDecoder.BLOCK_LENGTH;
+    private static final long ACCEPTED_HEADER =
+            WireTemplates.headerOf(WriteAcceptedDecoder.TEMPLATE_ID, WriteAcceptedDecoder.BLOCK_LENGTH);
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final OpenedDecoder opened = new OpenedDecoder();
     private final OpenRefusedDecoder openRefused = new OpenRefusedDecoder();
-    private final WriteAcceptedDecoder accepted = new WriteAcceptedDecoder();
+
     private final WriteRefusedDecoder refused = new WriteRefusedDecoder();
     private final LastRecordDecoder lastRecord = new LastRecordDecoder();
     private final RequestRefusedDecoder requestRefused = new RequestRefusedDecoder();
@@ -36,6 +41,15 @@ final class AnswerAdapter implements FragmentHandler {
 
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header ignored) {
+        final boolean isAccepted = length >= ACCEPTED_LENGTH
+                && buffer.getLong(offset, WriteAcceptedDecoder.BYTE_ORDER) == ACCEPTED_HEADER
+                && onWriteAccepted(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
+        if (!isAccepted) {
+            onAnyMessage(buffer, offset, length);
+        }
+    }
+
+    private void onAnyMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             answers.onUnreadable("length=" + length);
             return;
@@ -53,7 +67,7 @@ final class AnswerAdapter implements FragmentHandler {
     private boolean dispatch(final DirectBuffer buffer, final int body, final int bodyLength) {
         switch (header.templateId()) {
             case WriteAcceptedDecoder.TEMPLATE_ID:
-                return onWriteAccepted(buffer, body);
+                return !isShorterThan(WriteAcceptedDecoder.BLOCK_LENGTH) && onWriteAccepted(buffer, body);
             case WriteRefusedDecoder.TEMPLATE_ID:
                 return onWriteRefused(buffer, body);
             case WelcomeDecoder.TEMPLATE_ID:
@@ -75,22 +89,20 @@ final class AnswerAdapter implements FragmentHandler {
         return header.blockLength() < blockLength;
     }
 
+    /** Reads the fields at their offsets: wrapping a flyweight costs more than all of them. */
     private boolean onWriteAccepted(final DirectBuffer buffer, final int body) {
-        if (isShorterThan(WriteAcceptedDecoder.BLOCK_LENGTH)) {
-            return false;
-        }
-        accepted.wrap(buffer, body, header.blockLength(), header.version());
-        final Verdict verdict = Verdict.ofCode(accepted.verdict());
+        final Verdict verdict =
+                Verdict.ofCode(buffer.getByte(body + WriteAcceptedDecoder.verdictEncodingOffset()) & 0xFF);
         if (verdict != Verdict.ACCEPTED && verdict != Verdict.DUPLICATE) {
             return false;
         }
         answers.onWriteAccepted(
-                accepted.handle(),
-                accepted.token(),
-                accepted.sequence(),
+                buffer.getInt(body + WriteAcceptedDecoder.handleEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
+                buffer.getLong(body + WriteAcceptedDecoder.tokenEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
+                buffer.getLong(body + WriteAcceptedDecoder.sequenceEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
                 verdict,
-                accepted.generation(),
-                accepted.position());
+                buffer.getLong(body + WriteAcceptedDecoder.generationEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
+                buffer.getLong(body + WriteAcceptedDecoder.positionEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER));
         return true;
     }
 

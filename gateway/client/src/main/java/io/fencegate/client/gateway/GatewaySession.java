@@ -127,6 +127,15 @@ public final class GatewaySession implements AutoCloseable {
         return workCount;
     }
 
+    /**
+     * Takes in the responses that an active session awaits. It does not replace {@link #poll}.
+     *
+     * @return how many
+     */
+    public int pollResponses() {
+        return pending > 0 && state == GatewaySessionState.ACTIVE ? connection.poll() : 0;
+    }
+
     private boolean isAdded() {
         if (connection.isAdded()) {
             publisher = new RequestPublisher(connection.requests());

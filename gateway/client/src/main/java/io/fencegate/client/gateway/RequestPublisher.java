@@ -1,6 +1,7 @@
 package io.fencegate.client.gateway;
 
 import io.aeron.ExclusivePublication;
+import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
@@ -19,6 +20,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -41,6 +43,7 @@ final class RequestPublisher {
     private final WriteEncoder write = new WriteEncoder();
     private final ReadEncoder read = new ReadEncoder();
     private final CloseEncoder close = new CloseEncoder();
+    private final BufferClaim claim = new BufferClaim();
     private final PendingWriteEncoder pendingWrite = new PendingWriteEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
     private final GoodbyeEncoder goodbye = new GoodbyeEncoder();
@@ -109,9 +112,38 @@ final class RequestPublisher {
             final DirectBuffer payload,
             final int offset,
             final int length) {
+        if (length <= publication.maxPayloadLength() - WireLimits.WRITE_FIXED_LENGTH) {
+            return writeInPlace(handle, token, sequence, payloadCrc, payload, offset, length);
+        }
         write.token(token).sequence(sequence).handle(handle).payloadCrc(Integer.toUnsignedLong(payloadCrc));
         writeFixed.putInt(PAYLOAD_LENGTH_OFFSET, length, ByteOrder.LITTLE_ENDIAN);
         return publication.offer(writeFixed, 0, WireLimits.WRITE_FIXED_LENGTH, payload, offset, length, null);
+    }
+
+    /** Encodes a write that fits one frame directly in the term buffer. */
+    private long writeInPlace(
+            final int handle,
+            final long token,
+            final long sequence,
+            final int payloadCrc,
+            final DirectBuffer payload,
+            final int offset,
+            final int length) {
+        payload.boundsCheck(offset, length);
+        final long position = publication.tryClaim(WireLimits.WRITE_FIXED_LENGTH + length, claim);
+        if (position > 0) {
+            final MutableDirectBuffer frame = claim.buffer();
+            final int body = claim.offset() + MessageHeaderEncoder.ENCODED_LENGTH;
+            frame.putLong(claim.offset(), writeFixed.getLong(0, WriteEncoder.BYTE_ORDER), WriteEncoder.BYTE_ORDER);
+            frame.putLong(body + WriteEncoder.tokenEncodingOffset(), token, WriteEncoder.BYTE_ORDER);
+            frame.putLong(body + WriteEncoder.sequenceEncodingOffset(), sequence, WriteEncoder.BYTE_ORDER);
+            frame.putInt(body + WriteEncoder.handleEncodingOffset(), handle, WriteEncoder.BYTE_ORDER);
+            frame.putInt(body + WriteEncoder.payloadCrcEncodingOffset(), payloadCrc, WriteEncoder.BYTE_ORDER);
+            frame.putInt(body + WriteEncoder.BLOCK_LENGTH, length, WriteEncoder.BYTE_ORDER);
+            frame.putBytes(claim.offset() + WireLimits.WRITE_FIXED_LENGTH, payload, offset, length);
+            claim.commit();
+        }
+        return position;
     }
 
     long keepAlive(final long clientId) {

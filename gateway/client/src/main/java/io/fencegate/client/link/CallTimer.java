@@ -17,6 +17,7 @@ public final class CallTimer {
     private final PatientClock clock = new PatientClock(System.nanoTime());
     private final IntSupplier aside;
     private long deadlineNs;
+    private long realNs;
 
     /**
      * A timer of calls to one side.
@@ -46,7 +47,13 @@ public final class CallTimer {
 
     /** The patient time: for deadlines and retries within a call. @return in nanoseconds */
     public long nowNs() {
-        return clock.advance(System.nanoTime());
+        realNs = System.nanoTime();
+        return clock.advance(realNs);
+    }
+
+    /** {@return the monotonic clock's time at the last {@link #nowNs()}, which saves a second reading} */
+    public long realNs() {
+        return realNs;
     }
 
     /** Whether the call's time is over. @return true if so, or if the thread was interrupted */
