@@ -37,7 +37,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
         this.logins = logins;
         attempt = new LoginAttempt(logins.credentials());
         publisher = new LoginPublisher(answers);
-        this.requests = new RequestFrames(requests, this, () -> refuse(attempt.onOther(), 0));
+        this.requests = RequestFrames.of(requests, this, () -> refuse(attempt.onOther(), 0));
     }
 
     /** Goes on by a message at most; returns how far the login has come that the client knows of. */

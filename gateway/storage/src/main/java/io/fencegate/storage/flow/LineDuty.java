@@ -1,7 +1,5 @@
 package io.fencegate.storage.flow;
 
-import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
@@ -46,9 +44,9 @@ public final class LineDuty {
     public static final int TENDED_PER_TURN = 64;
 
     private final Callers callers = new Callers();
-    private final Outlet outlet = this::onAnswer;
+
     private final Tally tally;
-    private final RequestGate requests;
+
     private LineLaw law;
     private int awakeNext;
     private int asleepNext;
@@ -69,15 +67,15 @@ public final class LineDuty {
      */
     public LineDuty(final LineLaw law, final Tally tally, final long nowNs) {
         this.law = law;
-        requests = new RequestGate(law.requests());
+
         this.tally = tally;
         this.nowNs = nowNs;
         tendedNs = nowNs - TEND_INTERVAL_NS;
     }
 
-    /** Where callers hand their requests to, whichever law holds. @return never another one */
+    /** {@return the handler of the current rules, to which callers pass their requests} */
     public RequestHandler requests() {
-        return requests;
+        return law.requests();
     }
 
     /**
@@ -89,7 +87,6 @@ public final class LineDuty {
     public void law(final LineLaw next, final long epochNs) {
         law = next;
         law.onTurn(nowNs, epochNs);
-        requests.law(law.requests());
     }
 
     /**
@@ -126,6 +123,28 @@ public final class LineDuty {
             looksAtAwakeInVain = 0;
         }
         return work;
+    }
+
+    /**
+     * Polls nothing but the only active session, and serves it as soon as it has a request.
+     *
+     * @param attempts after which it gives up
+     * @return fragments that were read, and responses that were sent; 0 if there is not exactly one active session
+     */
+    public int awaitLoneClient(final int attempts) {
+        if (callers.awake() != 1 || callers.get(0).session().answers().size() > 0) {
+            return 0;
+        }
+        final Caller caller = callers.get(0);
+        for (int i = 0; i < attempts; i++) {
+            final int fragments = poll(caller);
+            if (fragments > 0) {
+                looksInVain = 0;
+                looksAtAwakeInVain = 0;
+                return fragments + releaseAnswers();
+            }
+        }
+        return 0;
     }
 
     /** Reads of clients that spoke lately. */
@@ -219,7 +238,7 @@ public final class LineDuty {
             final Session session = caller.session();
             if (session.answers().size() > 0) {
                 caller.turnTo();
-                work += session.answers().release(session, durablePosition, fenceOffsetSynced, outlet);
+                work += release(session, durablePosition, fenceOffsetSynced);
             }
         }
         return work;
@@ -273,14 +292,15 @@ public final class LineDuty {
         }
     }
 
-    private Outlet.Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
-        final Outlet.Result result = law.outlet().onAnswer(session, answer, durablePosition);
-        if (result == Outlet.Result.SENT) {
+    private int release(final Session session, final long durablePosition, final long fenceOffsetSynced) {
+        final int sent = session.answers().release(session, durablePosition, fenceOffsetSynced, law.outlet());
+        if (sent > 0) {
             session.unblocked();
-        } else if (result == Outlet.Result.BLOCKED && session.blocked(nowNs)) {
+        }
+        if (session.answers().isBlocked() && session.blocked(nowNs)) {
             tally.countBackPressure();
         }
-        return result;
+        return sent;
     }
 
     private void end(final int index, final SessionEnd reason) {

@@ -15,14 +15,16 @@ import io.fencegate.storage.session.FenceProof;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionNumbers;
+import io.fencegate.storage.session.SessionState;
 import io.fencegate.storage.session.Sessions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The path of a request: a place for its answer, the law, the journal, the law's memory, the answer.
+ * Decides each request: reserves a response slot, checks the fence, appends the record, updates the fence table and queues
+ * the response. A session sends one hello first; anything out of that order is malformed.
  *
- * <p>The line's thread; does not allocate.
+ * <p>Runs on the event loop and does not allocate.
  */
 final class LineFlow implements RequestHandler {
     private final RecordRef record = new RecordRef();
@@ -67,7 +69,7 @@ final class LineFlow implements RequestHandler {
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
         final Answer answer = session.answers().reserve();
         final int version = SchemaHistory.WIRE.negotiate(protocolVersion);
-        if (!SchemaHistory.WIRE.reads(version)) {
+        if (session.state() != SessionState.HELLO_AWAITED || !SchemaHistory.WIRE.reads(version)) {
             refuseRequest(session, answer, Verdict.MALFORMED, correlationId, WireTemplates.HELLO);
         } else if (session.answers().isFull()) {
             refuseRequest(session, answer, Verdict.OVERLOADED, correlationId, WireTemplates.HELLO);
@@ -84,6 +86,9 @@ final class LineFlow implements RequestHandler {
 
     @Override
     public void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
+        if (refusesBeforeHello(session, WireTemplates.IDENTIFY)) {
+            return;
+        }
         if (!session.identity().tryLabel(buffer, offset, length)) {
             onMalformed(session, 0, WireTemplates.IDENTIFY);
         }
@@ -91,6 +96,9 @@ final class LineFlow implements RequestHandler {
 
     @Override
     public void onOpen(final Session session, final long correlationId, final OpenRequest open) {
+        if (refusesBeforeHello(session, WireTemplates.OPEN)) {
+            return;
+        }
         final AnswerQueue answers = session.answers();
         final Answer answer = answers.reserve();
         final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
@@ -108,6 +116,9 @@ final class LineFlow implements RequestHandler {
 
     @Override
     public void onWrite(final Session session, final WriteRequest write) {
+        if (refusesBeforeHello(session, WireTemplates.WRITE)) {
+            return;
+        }
         final AnswerQueue answers = session.answers();
         final Answer answer = answers.reserve();
         final Verdict verdict = decideWrite(session, write);
@@ -124,13 +135,16 @@ final class LineFlow implements RequestHandler {
 
     @Override
     public void onClose(final Session session, final int handle, final long token) {
-        if (isKnown(handle)) {
+        if (!refusesBeforeHello(session, WireTemplates.CLOSE) && isKnown(handle)) {
             opens.onClose(session, handle, token);
         }
     }
 
     @Override
     public void onRead(final Session session, final long correlationId, final OpenRequest read) {
+        if (refusesBeforeHello(session, WireTemplates.READ)) {
+            return;
+        }
         final Verdict refusal = refusalOfName(session, read);
         final int handle = refusal == null ? fences.find(read) : FenceTable.NO_HANDLE;
         answerRead(session, correlationId, WireTemplates.READ, refusal, handle);
@@ -138,6 +152,9 @@ final class LineFlow implements RequestHandler {
 
     @Override
     public void onReadByHandle(final Session session, final long correlationId, final int handle) {
+        if (refusesBeforeHello(session, WireTemplates.READ_BY_HANDLE)) {
+            return;
+        }
         final Verdict refusal;
         if (session.answers().isFull()) {
             refusal = Verdict.OVERLOADED;
@@ -179,12 +196,23 @@ final class LineFlow implements RequestHandler {
 
     @Override
     public void onKeepAlive(final Session session) {
-        // That it was read is all that it says.
+        refusesBeforeHello(session, WireTemplates.KEEP_ALIVE);
     }
 
     @Override
     public void onGoodbye(final Session session) {
-        session.leave(SessionEnd.GOODBYE);
+        if (!refusesBeforeHello(session, WireTemplates.GOODBYE)) {
+            session.leave(SessionEnd.GOODBYE);
+        }
+    }
+
+    /** Refuses a request of a session that is not established, and returns whether it did. */
+    private boolean refusesBeforeHello(final Session session, final int templateId) {
+        if (session.state() == SessionState.ACTIVE) {
+            return false;
+        }
+        onMalformed(session, 0, templateId);
+        return true;
     }
 
     /** Why the session may not ask for a resource of this name, known or not; null if it may. */

@@ -41,27 +41,32 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
 
     @Override
     public void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.IDENTIFY);
     }
 
     @Override
     public void onOpen(final Session session, final long correlationId, final OpenRequest open) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.OPEN);
     }
 
     @Override
     public void onWrite(final Session session, final WriteRequest write) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.WRITE);
+    }
+
+    @Override
+    public void onClose(final Session session, final int handle, final long token) {
+        onMalformed(session, 0, WireTemplates.CLOSE);
     }
 
     @Override
     public void onRead(final Session session, final long correlationId, final OpenRequest read) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.READ);
     }
 
     @Override
     public void onReadByHandle(final Session session, final long correlationId, final int handle) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.READ_BY_HANDLE);
     }
 
     @Override
@@ -71,12 +76,12 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
 
     @Override
     public void onKeepAlive(final Session session) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.KEEP_ALIVE);
     }
 
     @Override
     public void onGoodbye(final Session session) {
-        throw unwelcomed(session);
+        onMalformed(session, 0, WireTemplates.GOODBYE);
     }
 
     @Override
@@ -124,10 +129,5 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
         answer.requestRefused(verdict, correlationId, templateId);
         session.answers().add();
         tally.count(verdict);
-    }
-
-    private static IllegalStateException unwelcomed(final Session session) {
-        return new IllegalStateException(
-                "unexpected request: no session is established during recovery: session=" + session.number());
     }
 }

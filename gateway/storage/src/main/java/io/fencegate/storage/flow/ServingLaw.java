@@ -13,7 +13,7 @@ import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.session.Sessions;
 
 /** The line while it serves: requests are decided, answers wait for what they tell of. The line's thread. */
-public final class ServingLaw implements LineLaw {
+public final class ServingLaw implements LineLaw, Outlet {
     private final FenceTable fences;
     private final Recorder recorder;
     private final SyncProgress synced;
@@ -21,7 +21,7 @@ public final class ServingLaw implements LineLaw {
     private final Refusals refusals;
     private final Sessions sessions;
     private final LineFlow flow;
-    private final OpenGate outlet;
+    private final OpenGate opens;
     private final Outlet answers;
     private final Tally tally;
 
@@ -44,7 +44,7 @@ public final class ServingLaw implements LineLaw {
         refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), tally);
         final FenceProof proof = new FenceProof(fences, parts.sealer());
         flow = new LineFlow(sessions, parts, proof, refusals, tally);
-        outlet = new OpenGate(fences, proof, this::onAnswer, this::onOpenDecided);
+        opens = new OpenGate(fences, proof, this::sendAndCount, this::onOpenDecided);
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class ServingLaw implements LineLaw {
 
     @Override
     public Outlet outlet() {
-        return outlet;
+        return this;
     }
 
     @Override
@@ -94,7 +94,14 @@ public final class ServingLaw implements LineLaw {
         sessions.remove(session);
     }
 
-    private Outlet.Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
+    @Override
+    public Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
+        return answer.kind() == AnswerKind.WRITE_ACCEPTED
+                ? answers.onAnswer(session, answer, durablePosition)
+                : opens.onAnswer(session, answer, durablePosition);
+    }
+
+    private Outlet.Result sendAndCount(final Session session, final Answer answer, final long durablePosition) {
         final boolean isRead = answer.kind() == AnswerKind.LAST_RECORD;
         final Outlet.Result result = answers.onAnswer(session, answer, durablePosition);
         // Whether the record can be told is known only now.

@@ -15,6 +15,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.RecordReader;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.AnswerKind;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import org.agrona.DirectBuffer;
@@ -68,9 +69,13 @@ final class AnswerPublisher implements Outlet {
 
     @Override
     public Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
+        return answer.kind() == AnswerKind.WRITE_ACCEPTED
+                ? writeAccepted(answer)
+                : onOther(session, answer, durablePosition);
+    }
+
+    private Result onOther(final Session session, final Answer answer, final long durablePosition) {
         switch (answer.kind()) {
-            case WRITE_ACCEPTED:
-                return writeAccepted(answer);
             case LAST_RECORD:
                 return lastRecord(session, answer, durablePosition);
             case OPENED:

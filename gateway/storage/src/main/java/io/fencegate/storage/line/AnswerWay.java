@@ -10,6 +10,7 @@ final class AnswerWay {
     private ExclusivePublication publication;
     private int payloadSent;
     private int transports;
+    private boolean isIpc;
 
     /**
      * The next client.
@@ -24,6 +25,12 @@ final class AnswerWay {
     /** Notes that a client of this transport has responses due. */
     void onTransport(final int transport) {
         transports |= transport;
+        isIpc = transport == LineAgent.IPC;
+    }
+
+    /** Whether the last response was for an IPC client. */
+    boolean isIpc() {
+        return isIpc;
     }
 
     /** Returns the transports noted since the last call. */

@@ -29,6 +29,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
     @Override
     public void onTurn(final long epochNs) {
         appender.timestampNs(epochNs);
+        appender.prefetch();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.fencegate.storage.line;
 
-import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.RecordReader;
@@ -35,6 +34,9 @@ public final class LineAgent implements Agent {
     public static final int UDP = 2;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    /** About a microsecond: a blocking IPC client's next request comes sooner, and a whole duty cycle would notice it later. */
+    private static final int LONE_POLLS = 128;
 
     private final AnswerWay way = new AnswerWay();
     private final AtomicReference<Served> served = new AtomicReference<>();
@@ -111,14 +113,14 @@ public final class LineAgent implements Agent {
      * @param rules that decide requests from now on
      */
     public void lead(final LineLaw rules) {
-        duty.law(rules, nowNs + epochOffsetNs);
+        switchTo(rules);
         counters.state(LineState.SERVING);
     }
 
     /** Ends all sessions without their pending responses, and refuses new ones. The event loop's thread. */
     public void standBy() {
         duty.endSessions(SessionEnd.NOT_LEADER);
-        duty.law(new RecoveringLaw(new RefusalPublisher(way), counters), nowNs + epochOffsetNs);
+        switchTo(new RecoveringLaw(new RefusalPublisher(way), counters));
         counters.state(LineState.STANDBY);
     }
 
@@ -164,6 +166,11 @@ public final class LineAgent implements Agent {
         counters.state(LineState.CLOSED);
     }
 
+    private void switchTo(final LineLaw rules) {
+        duty.law(rules, nowNs + epochOffsetNs);
+        requests.handler(rules.requests());
+    }
+
     private void beginTurn() {
         final long beganNs = nowNs;
         nowNs = clock.nanoTime();
@@ -175,7 +182,8 @@ public final class LineAgent implements Agent {
     }
 
     private int serveClients() {
-        return takeServed() + admitClient() + duty.serve() + answerInquiry() + tendSessions();
+        final int work = takeServed() + admitClient() + duty.serve() + answerInquiry() + tendSessions();
+        return work == 0 && hadWork && way.isIpc() ? duty.awaitLoneClient(LONE_POLLS) : work;
     }
 
     private int drainAnswers() {
@@ -189,7 +197,7 @@ public final class LineAgent implements Agent {
             return 0;
         }
         isServing = true;
-        duty.law(servingLaw(served.getAcquire()), nowNs + epochOffsetNs);
+        switchTo(servingLaw(served.getAcquire()));
         counters.state(LineState.SERVING);
         return 1;
     }
@@ -222,9 +230,7 @@ public final class LineAgent implements Agent {
         if (channel == null) {
             return 0;
         }
-        final RequestAssembler assembler =
-                new RequestAssembler(channel.session(), requests, WireLimits.MESSAGE_LENGTH_MAX);
-        duty.admit(new ChannelCaller(channel, assembler, way, handover));
+        duty.admit(new ClientConnection(channel, requests, way, handover, this::nowNs));
         return 1;
     }
 

@@ -2,6 +2,7 @@ package io.fencegate.storage.line;
 
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.CloseDecoder;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
@@ -32,20 +33,27 @@ final class RequestAdapter {
     private static final int NAME_HEAD = NameEncodingDecoder.varDataEncodingOffset();
     private static final int PAYLOAD_HEAD = PayloadEncodingDecoder.varDataEncodingOffset();
 
+    private static final long WRITE_HEADER =
+            WireTemplates.headerOf(WriteDecoder.TEMPLATE_ID, WriteDecoder.BLOCK_LENGTH);
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final HelloDecoder hello = new HelloDecoder();
     private final OpenDecoder open = new OpenDecoder();
     private final CloseDecoder close = new CloseDecoder();
     private final PendingWriteDecoder pending = new PendingWriteDecoder();
-    private final WriteDecoder write = new WriteDecoder();
+
     private final ReadDecoder read = new ReadDecoder();
     private final ReadByHandleDecoder readByHandle = new ReadByHandleDecoder();
     private final OpenRequest openRequest = new OpenRequest();
     private final WriteRequest writeRequest = new WriteRequest();
-    private final RequestHandler handler;
+    private RequestHandler handler;
 
     RequestAdapter(final RequestHandler handler) {
         this.handler = handler;
+    }
+
+    void handler(final RequestHandler next) {
+        handler = next;
     }
 
     /** Template of a message as far as it can be told; 0 if it is too short for that. */
@@ -67,6 +75,25 @@ final class RequestAdapter {
      *     accepted
      */
     void onMessage(
+            final Session session,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final int lengthSent) {
+        if (length >= WireLimits.WRITE_FIXED_LENGTH
+                && buffer.getLong(offset, WriteDecoder.BYTE_ORDER) == WRITE_HEADER) {
+            onWrite(
+                    session,
+                    buffer,
+                    offset + WireLimits.HEADER_LENGTH,
+                    WriteDecoder.BLOCK_LENGTH,
+                    lengthSent - WireLimits.HEADER_LENGTH);
+        } else {
+            onAnyMessage(session, buffer, offset, length, lengthSent);
+        }
+    }
+
+    private void onAnyMessage(
             final Session session,
             final DirectBuffer buffer,
             final int offset,
@@ -98,7 +125,12 @@ final class RequestAdapter {
             final int bodyLengthSent) {
         switch (templateId) {
             case WriteDecoder.TEMPLATE_ID:
-                onWrite(session, buffer, body, bodyLength, bodyLengthSent);
+                if (header.blockLength() == actingLength(WriteDecoder.BLOCK_LENGTH)
+                        && bodyLength >= header.blockLength() + PAYLOAD_HEAD) {
+                    onWrite(session, buffer, body, header.blockLength(), bodyLengthSent);
+                } else {
+                    handler.onMalformed(session, 0, templateId);
+                }
                 break;
             case OpenDecoder.TEMPLATE_ID:
                 onOpen(session, buffer, body, bodyLength);
@@ -171,24 +203,25 @@ final class RequestAdapter {
         handler.onOpen(session, open.correlationId(), openRequest);
     }
 
+    /** Reads the fields at their offsets: wrapping a flyweight costs more than all of them. */
     private void onWrite(
             final Session session,
             final DirectBuffer buffer,
             final int body,
-            final int bodyLength,
+            final int blockLength,
             final int bodyLengthSent) {
-        final int payload = header.blockLength() + PAYLOAD_HEAD;
-        final boolean isReadable = bodyLength >= payload
-                && header.blockLength() == actingLength(WriteDecoder.BLOCK_LENGTH)
-                && bodyLengthSent - payload == buffer.getInt(body + header.blockLength(), WriteDecoder.BYTE_ORDER);
-        if (!isReadable) {
+        final int payloadLength = bodyLengthSent - blockLength - PAYLOAD_HEAD;
+        if (payloadLength != buffer.getInt(body + blockLength, WriteDecoder.BYTE_ORDER)) {
             handler.onMalformed(session, 0, WriteDecoder.TEMPLATE_ID);
             return;
         }
-        write.wrap(buffer, body, header.blockLength(), header.version());
         writeRequest
-                .header(write.handle(), write.token(), write.sequence(), (int) write.payloadCrc())
-                .payload(buffer, body + payload, bodyLengthSent - payload);
+                .header(
+                        buffer.getInt(body + WriteDecoder.handleEncodingOffset(), WriteDecoder.BYTE_ORDER),
+                        buffer.getLong(body + WriteDecoder.tokenEncodingOffset(), WriteDecoder.BYTE_ORDER),
+                        buffer.getLong(body + WriteDecoder.sequenceEncodingOffset(), WriteDecoder.BYTE_ORDER),
+                        buffer.getInt(body + WriteDecoder.payloadCrcEncodingOffset(), WriteDecoder.BYTE_ORDER))
+                .payload(buffer, body + blockLength + PAYLOAD_HEAD, payloadLength);
         handler.onWrite(session, writeRequest);
     }
 

@@ -41,6 +41,11 @@ final class RequestAssembler implements ControlledFragmentHandler {
         this.messageLengthMax = messageLengthMax;
     }
 
+    /** Whether no message is partly assembled. */
+    boolean isEmpty() {
+        return !isBegun && !isBroken;
+    }
+
     /** What is read from now on. */
     void intake(final Intake now) {
         intake = now;

@@ -12,10 +12,8 @@ import org.agrona.DirectBuffer;
  *
  * <p>The thread of the agent that serves the client.
  */
-public final class RequestFrames implements ControlledFragmentHandler {
+public abstract class RequestFrames implements ControlledFragmentHandler {
     private final Image log;
-    private final ControlledFragmentHandler handler;
-    private final Runnable onBroken;
     private boolean isInHandler;
     private boolean isBroken;
 
@@ -23,14 +21,47 @@ public final class RequestFrames implements ControlledFragmentHandler {
      * Nothing is read yet.
      *
      * @param log of the client's requests
+     */
+    protected RequestFrames(final Image log) {
+        this.log = log;
+    }
+
+    /**
+     * Creates a reader that calls handlers.
+     *
+     * @param log of the client's requests
      * @param handler of the fragments
      * @param onBroken called once, if nothing more can be read
+     * @return the reader
      */
-    public RequestFrames(final Image log, final ControlledFragmentHandler handler, final Runnable onBroken) {
-        this.log = log;
-        this.handler = handler;
-        this.onBroken = onBroken;
+    public static RequestFrames of(final Image log, final ControlledFragmentHandler handler, final Runnable onBroken) {
+        return new RequestFrames(log) {
+            @Override
+            protected Action onFrame(
+                    final DirectBuffer buffer, final int offset, final int length, final Header header) {
+                return handler.onFragment(buffer, offset, length, header);
+            }
+
+            @Override
+            protected void onBroken() {
+                onBroken.run();
+            }
+        };
     }
+
+    /**
+     * Handles a frame that lies within the log.
+     *
+     * @param buffer of the log
+     * @param offset of the frame's payload
+     * @param length of that payload
+     * @param header of the frame
+     * @return whether the frame is consumed
+     */
+    protected abstract Action onFrame(DirectBuffer buffer, int offset, int length, Header header);
+
+    /** Called once, if nothing more can be read. */
+    protected abstract void onBroken();
 
     /**
      * Reads on.
@@ -38,7 +69,7 @@ public final class RequestFrames implements ControlledFragmentHandler {
      * @param limit of fragments
      * @return fragments that were read, the broken one too
      */
-    public int poll(final int limit) {
+    public final int poll(final int limit) {
         if (isBroken) {
             return 0;
         }
@@ -52,20 +83,20 @@ public final class RequestFrames implements ControlledFragmentHandler {
             isBroken = true;
         }
         if (isBroken) {
-            onBroken.run();
+            onBroken();
             return fragments + 1;
         }
         return fragments;
     }
 
     @Override
-    public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+    public final Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         if (length < 0 || length > buffer.capacity() - offset) {
             isBroken = true;
             return Action.ABORT;
         }
         isInHandler = true;
-        final Action action = handler.onFragment(buffer, offset, length, header);
+        final Action action = onFrame(buffer, offset, length, header);
         isInHandler = false;
         return action;
     }

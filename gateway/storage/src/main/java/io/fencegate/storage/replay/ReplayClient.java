@@ -87,7 +87,7 @@ final class ReplayClient implements AutoCloseable {
             final ReplaySource source,
             final ResourceInquiry inquiry) {
         this.channel = channel;
-        requests = new RequestFrames(channel.requests(), this::onRequest, () -> end(Verdict.MALFORMED, 0));
+        requests = RequestFrames.of(channel.requests(), this::onRequest, () -> end(Verdict.MALFORMED, 0));
         this.number = number;
         this.hasRoom = hasRoom;
         this.source = source;

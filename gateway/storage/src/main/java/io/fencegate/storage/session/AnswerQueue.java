@@ -17,6 +17,7 @@ public final class AnswerQueue {
     private final int capacity;
     private int head;
     private int count;
+    private boolean isBlocked;
 
     /**
      * Makes every place.
@@ -91,12 +92,15 @@ public final class AnswerQueue {
     public int release(
             final Session session, final long durablePosition, final long fenceOffsetSynced, final Outlet outlet) {
         int released = 0;
+        isBlocked = false;
         while (count > 0) {
             final Answer answer = places[head];
             if (!answer.isReady(durablePosition, fenceOffsetSynced)) {
                 break;
             }
-            if (outlet.onAnswer(session, answer, durablePosition) != Outlet.Result.SENT) {
+            final Outlet.Result result = outlet.onAnswer(session, answer, durablePosition);
+            if (result != Outlet.Result.SENT) {
+                isBlocked = result == Outlet.Result.BLOCKED;
                 break;
             }
             head = head + 1 == places.length ? 0 : head + 1;
@@ -104,6 +108,11 @@ public final class AnswerQueue {
             released++;
         }
         return released;
+    }
+
+    /** {@return whether the last {@link #release} stopped at back pressure} */
+    public boolean isBlocked() {
+        return isBlocked;
     }
 
     private int at(final int index) {

@@ -1,0 +1,110 @@
+package io.fencegate.storage.line;
+
+import io.aeron.CommonContext;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.storage.flow.Caller;
+import io.fencegate.storage.flow.Intake;
+import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.SessionEnd;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/** A client's two Aeron streams, as the event loop reads requests from one and sends responses on the other. */
+final class ClientConnection extends RequestFrames implements Caller {
+    /**
+     * How long a pipelining IPC client is not polled once its requests are all read. Polling takes the cache line that the
+     * client writes next, and stalls it for each request. A lone request starts no pause.
+     */
+    private static final long BATCH_NS = 2_000;
+
+    private final ClientChannel channel;
+    private final Session session;
+    private final RequestAdapter decoder;
+    private final RequestAssembler assembler;
+    private final AnswerWay way;
+    private final Handover handover;
+    private final NanoClock cycleClock;
+    private final int transport;
+    private Intake intake = Intake.ALL;
+    private long pollAtNs;
+
+    /** Never read: it keeps the compiler from dropping the loads. */
+    private int prefetched;
+
+    ClientConnection(
+            final ClientChannel channel,
+            final RequestAdapter decoder,
+            final AnswerWay way,
+            final Handover handover,
+            final NanoClock cycleClock) {
+        super(channel.requests());
+        this.channel = channel;
+        this.session = channel.session();
+        this.decoder = decoder;
+        this.assembler = new RequestAssembler(session, decoder, WireLimits.MESSAGE_LENGTH_MAX);
+        this.way = way;
+        this.handover = handover;
+        this.cycleClock = cycleClock;
+        transport = channel.answers().channel().startsWith(CommonContext.IPC_CHANNEL) ? LineAgent.IPC : LineAgent.UDP;
+        pollAtNs = cycleClock.nanoTime();
+    }
+
+    @Override
+    public Session session() {
+        return session;
+    }
+
+    @Override
+    public int poll(final int limit, final Intake allowed) {
+        final long nowNs = cycleClock.nanoTime();
+        if (nowNs - pollAtNs < 0) {
+            return 0;
+        }
+        if (intake != allowed) {
+            intake = allowed;
+            assembler.intake(allowed);
+        }
+        final int fragments = poll(limit);
+        if (fragments > 1 && fragments < limit && transport == LineAgent.IPC) {
+            pollAtNs = nowNs + BATCH_NS;
+        }
+        return fragments;
+    }
+
+    @Override
+    protected Action onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (length > WireLimits.CACHE_LINE_LENGTH) {
+            // The client's core has these cache lines. Asking for all of them now overlaps the misses.
+            prefetched = buffer.getByte(offset + length / 2) + buffer.getByte(offset + length - 1);
+        }
+        final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
+        if (isWhole && intake == Intake.ALL && assembler.isEmpty() && session.isRead()) {
+            decoder.onMessage(session, buffer, offset, length, length);
+            return Action.CONTINUE;
+        }
+        return assembler.onFragment(buffer, offset, length, header);
+    }
+
+    @Override
+    protected void onBroken() {
+        assembler.onUnreadable();
+    }
+
+    @Override
+    public boolean isGone() {
+        return channel.requests().isClosed();
+    }
+
+    @Override
+    public void turnTo() {
+        way.to(channel.answers());
+        way.onTransport(transport);
+    }
+
+    @Override
+    public void onEnd(final SessionEnd reason) {
+        handover.giveBack(channel, reason);
+    }
+}
