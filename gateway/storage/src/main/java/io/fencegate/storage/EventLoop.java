@@ -6,14 +6,14 @@ import io.fencegate.codecs.wakeup.Doorbell;
 import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.codecs.wakeup.DoorbellRinger;
 import io.fencegate.codecs.wakeup.LocalDriver;
-import io.fencegate.storage.line.LineAgent;
+import io.fencegate.storage.line.EventLoopAgent;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The thread that serves requests: runs the {@link LineAgent}, gets its UDP responses sent, and sleeps if so configured.
+ * The thread that serves requests: runs the {@link EventLoopAgent}, gets its UDP responses sent, and sleeps if so configured.
  *
  * <p>While UDP clients are active and the media driver is in this process, this thread also sends and receives. It hands that
  * back when only IPC clients are active, so that they do not wait for system calls on idle sockets.
@@ -29,7 +29,7 @@ final class EventLoop implements Agent, AutoCloseable {
 
     private final Doorbell doorbell = new Doorbell();
     private final WakeIdleStrategy sleep = new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS);
-    private final LineAgent line;
+    private final EventLoopAgent line;
     private final LocalDriver localDriver;
     private final DoorbellRinger driver;
     private final DoorbellRinger driverOfBackground;
@@ -40,7 +40,7 @@ final class EventLoop implements Agent, AutoCloseable {
     private long pollUntilNs;
 
     /** Call it only with the journal locked, so that a second gateway cannot take the doorbell. */
-    EventLoop(final LineAgent line, final GatewayConfig config) {
+    EventLoop(final EventLoopAgent line, final GatewayConfig config) {
         this.line = line;
         final String directory = config.aeronDirectory();
         final boolean hasUdp = config.endpoints().udpRequests() != null;
@@ -111,7 +111,7 @@ final class EventLoop implements Agent, AutoCloseable {
         if (sleep.hasTimedOut()) {
             pollUntilNs = line.nowNs() + UNANNOUNCED_NS;
         }
-        if ((transports & LineAgent.UDP) == 0) {
+        if ((transports & EventLoopAgent.UDP) == 0) {
             if (isPollingDriver && line.nowNs() - udpResponseNs > UDP_QUIET_NS) {
                 pollDriver(false);
             }

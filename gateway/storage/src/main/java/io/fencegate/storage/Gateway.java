@@ -6,8 +6,8 @@ import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounters;
-import io.fencegate.storage.line.LineAgent;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.recovery.RecoveryReport;
@@ -190,7 +190,7 @@ public final class Gateway implements AutoCloseable {
         if (lineRunner == null) {
             return;
         }
-        final LineAgent line = agents.line();
+        final EventLoopAgent line = agents.line();
         line.drain();
         eventLoop.onBackgroundWork();
         final long beganNs = System.nanoTime();

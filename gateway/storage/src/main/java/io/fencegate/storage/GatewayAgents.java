@@ -18,9 +18,9 @@ import io.fencegate.storage.durability.SealingAgent;
 import io.fencegate.storage.durability.SegmentAgent;
 import io.fencegate.storage.durability.SyncAgent;
 import io.fencegate.storage.line.Errands;
+import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
-import io.fencegate.storage.line.LineAgent;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplayBounds;
 import io.fencegate.storage.replay.ReplaySource;
@@ -67,7 +67,7 @@ public final class GatewayAgents implements AutoCloseable {
     private GatewayCounters counters;
     private AdmissionAgent admission;
     private AgentRunner admissionRunner;
-    private LineAgent line;
+    private EventLoopAgent line;
     private volatile GatewayErrors errors;
 
     /**
@@ -103,7 +103,7 @@ public final class GatewayAgents implements AutoCloseable {
                 ? WakeIdleStrategy.timerOnly()
                 : config.threading().admission().get();
         admissionRunner = scheduler.run(admission, wakingDriver(idle));
-        line = new LineAgent(config.sessions(), handover, errands, counters, clock, SystemEpochClock.INSTANCE);
+        line = new EventLoopAgent(config.sessions(), handover, errands, counters, clock, SystemEpochClock.INSTANCE);
     }
 
     /** Opens the endpoints, and returns once clients can connect. */
@@ -161,7 +161,7 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     /** {@return the event loop's agent, once connected} */
-    public LineAgent line() {
+    public EventLoopAgent line() {
         return line;
     }
 

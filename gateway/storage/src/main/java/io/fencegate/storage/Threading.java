@@ -6,7 +6,7 @@ import io.fencegate.storage.durability.CheckpointAgent;
 import io.fencegate.storage.durability.SealingAgent;
 import io.fencegate.storage.durability.SegmentAgent;
 import io.fencegate.storage.durability.SyncAgent;
-import io.fencegate.storage.line.LineAgent;
+import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.replay.ReplayAgent;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +39,7 @@ public record Threading(
         ThreadFactory threads,
         boolean isWoken) {
     /** The name of the event loop's thread. */
-    public static final String LINE = LineAgent.ROLE_NAME;
+    public static final String LINE = EventLoopAgent.ROLE_NAME;
 
     /**
      * The names of all threads in the order that cores are assigned, latency-critical threads first. The admission

@@ -24,10 +24,10 @@ import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SyncAgent;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.Errands;
+import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
-import io.fencegate.storage.line.LineAgent;
 import io.fencegate.storage.line.PatientDriver;
 import io.fencegate.storage.line.ReadPosition;
 import io.fencegate.storage.line.Served;
@@ -77,7 +77,7 @@ public final class WarmUp {
     private final GatewayCounters counters;
     private final Journal journal;
     private final SyncAgent fenceSync;
-    private final LineAgent line;
+    private final EventLoopAgent line;
     private final ExclusivePublication requests;
     private final Subscription answersIn;
     private int unanswered;
@@ -107,7 +107,7 @@ public final class WarmUp {
                 answersOut,
                 new Session(limits, clock.nanoTime()),
                 new ReadPosition(aeron.countersReader(), answersOut)));
-        line = new LineAgent(limits, handover, new Errands(), counters, clock, SystemEpochClock.INSTANCE);
+        line = new EventLoopAgent(limits, handover, new Errands(), counters, clock, SystemEpochClock.INSTANCE);
         line.serve(new Served(
                 fences, Sealer.of(List.of()), journal, Durability.PROCESS, new AppendedPosition(), PAYLOAD_LENGTH));
     }

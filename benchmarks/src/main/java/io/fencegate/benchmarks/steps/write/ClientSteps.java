@@ -354,7 +354,7 @@ public class ClientSteps {
     }
 
     /**
-     * {@code FencedWriter.poll}: {@code AnswerAdapter}, {@code WriterSession.onAccepted} and the listener, for a batch of
+     * {@code FencedWriter.poll}: {@code ResponseDecoder}, {@code WriterSession.onAccepted} and the listener, for a batch of
      * answers that are there, of which one poll takes 32 at most.
      *
      * @param client that is told

@@ -8,8 +8,8 @@ import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayFacts;
-import io.fencegate.storage.line.LineAgent;
 import io.fencegate.storage.line.OlderRecords;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
@@ -30,11 +30,11 @@ final class Doors {
 
     static {
         try {
-            LINE = MethodHandles.privateLookupIn(LineAgent.class, MethodHandles.lookup());
+            LINE = MethodHandles.privateLookupIn(EventLoopAgent.class, MethodHandles.lookup());
             CLIENT = MethodHandles.privateLookupIn(GatewaySession.class, MethodHandles.lookup());
             final MethodType onMessage = MethodType.methodType(
                     void.class, Session.class, DirectBuffer.class, int.class, int.class, int.class);
-            ON_MESSAGE = LINE.findVirtual(line("RequestAdapter"), "onMessage", onMessage)
+            ON_MESSAGE = LINE.findVirtual(line("RequestDecoder"), "onMessage", onMessage)
                     .asType(onMessage.insertParameterTypes(0, Object.class));
             final MethodType write = MethodType.methodType(
                     long.class, int.class, long.class, long.class, int.class, DirectBuffer.class, int.class, int.class);
@@ -48,7 +48,7 @@ final class Doors {
     private Doors() {}
 
     private static Class<?> line(final String name) throws ReflectiveOperationException {
-        return LINE.findClass(LineAgent.class.getPackageName() + "." + name);
+        return LINE.findClass(EventLoopAgent.class.getPackageName() + "." + name);
     }
 
     private static Class<?> requestPublisher() throws ReflectiveOperationException {
@@ -57,7 +57,7 @@ final class Doors {
 
     /** What decodes requests. */
     static Object requestAdapter(final RequestHandler handler) throws Throwable {
-        return LINE.findConstructor(line("RequestAdapter"), MethodType.methodType(void.class, RequestHandler.class))
+        return LINE.findConstructor(line("RequestDecoder"), MethodType.methodType(void.class, RequestHandler.class))
                 .invoke(handler);
     }
 
@@ -85,14 +85,14 @@ final class Doors {
             final RecordReader reader,
             final FenceTable fences)
             throws Throwable {
-        final Class<?> wayType = line("AnswerWay");
+        final Class<?> wayType = line("ResponseTarget");
         final Object way =
                 LINE.findConstructor(wayType, MethodType.methodType(void.class)).invoke();
         LINE.findVirtual(wayType, "to", MethodType.methodType(void.class, ExclusivePublication.class))
                 .invoke(way, publication);
         final MethodType type = MethodType.methodType(
                 void.class, wayType, GatewayFacts.class, RecordReader.class, OlderRecords.class, FenceTable.class);
-        return (Outlet) LINE.findConstructor(line("AnswerPublisher"), type)
+        return (Outlet) LINE.findConstructor(line("ResponsePublisher"), type)
                 .invoke(way, facts, reader, new OlderRecords(), fences);
     }
 

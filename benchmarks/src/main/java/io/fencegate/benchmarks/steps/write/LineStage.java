@@ -13,10 +13,10 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
+import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.LineLaw;
 import io.fencegate.storage.flow.Recorder;
-import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.SyncProgress;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.line.GatewayFacts;
@@ -53,7 +53,7 @@ final class LineStage implements AutoCloseable {
     final UnsafeBuffer message;
     final Journal journal;
     final Outlet publisher;
-    final LineLaw law;
+    final GatewayRules law;
     final Object adapter;
 
     private final Path directory;
@@ -80,7 +80,7 @@ final class LineStage implements AutoCloseable {
                 SessionLimits.DEFAULT.answersPendingMax());
         publisher = Doors.answerPublisher(answers, facts, journal.reader(), fences);
         final LawParts parts = new LawParts(fences, Sealer.none(), recorder, (SyncProgress) recorder, false);
-        law = new ServingLaw(parts, SessionLimits.DEFAULT, publisher, new NoTally());
+        law = new ServingRules(parts, SessionLimits.DEFAULT, publisher, new NoTally());
         adapter = Doors.requestAdapter(law.requests());
         turn();
     }

@@ -125,7 +125,7 @@ public class LineSteps {
     }
 
     /**
-     * {@code RequestAdapter.onMessage}: decoding alone.
+     * {@code RequestDecoder.onMessage}: decoding alone.
      *
      * @param line of the gateway
      * @return the sequence that was decoded last
@@ -146,7 +146,7 @@ public class LineSteps {
     }
 
     /**
-     * {@code AnswerQueue.reserve}, {@code add} and {@code release}, with a fixed answer that nobody encodes.
+     * {@code ResponseQueue.reserve}, {@code add} and {@code release}, with a fixed answer that nobody encodes.
      *
      * @param line of the gateway
      * @return the last sequence
@@ -220,7 +220,7 @@ public class LineSteps {
     }
 
     /**
-     * {@code AnswerPublisher.onAnswer}: an acceptance encoded into the client's publication, over IPC.
+     * {@code ResponsePublisher.onAnswer}: an acceptance encoded into the client's publication, over IPC.
      *
      * @param line of the gateway
      * @return answers that went

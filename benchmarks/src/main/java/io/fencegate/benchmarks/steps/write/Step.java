@@ -24,7 +24,7 @@ public record Step(String thread, String label, Class<?> type, String method, St
             client("FencedWriter.offer, 64 B", "fencedWriterOffer"),
             client("of which WriterSession.offer (and onAccepted)", "writerSessionOffer"),
             client("of which RequestPublisher.write", "requestPublisherWrite"),
-            line("RequestAdapter.onMessage (decode)", "requestAdapterOnMessage"),
+            line("RequestDecoder.onMessage (decode)", "requestAdapterOnMessage"),
             table("1,000", "1000"),
             table("1,000,000", "1000000"),
             table("10,000,000", "10000000"),
@@ -33,10 +33,10 @@ public record Step(String thread, String label, Class<?> type, String method, St
             crc("8 KiB", "8192"),
             line("JournalAppender.appendAccepted, 64 B", "journalAppendAccepted"),
             line("FenceTable.accepted", "tableAccepted"),
-            line("AnswerQueue.reserve, add, release", "answerQueue"),
-            line("AnswerPublisher.onAnswer (encode, offer)", "answerPublisherOnAnswer"),
+            line("ResponseQueue.reserve, add, release", "answerQueue"),
+            line("ResponsePublisher.onAnswer (encode, offer)", "answerPublisherOnAnswer"),
             line("whole write, 64 B, 1 resource", "wholeWrite"),
-            client("FencedWriter.poll (AnswerAdapter, onAccepted, listener)", "fencedWriterPoll"),
+            client("FencedWriter.poll (ResponseDecoder, onAccepted, listener)", "fencedWriterPoll"),
             new Step("both", "round trip in one thread, 64 B", ClientSteps.class, "roundTripInOneThread", "", ""),
             law("Sealer.verifies (each open)", "sealVerifies", "", ""));
 

@@ -18,7 +18,7 @@ import java.util.List;
  * tables; the journal lies on the disk of the run and is never synced, and its pages are new, as they are in a gateway;
  * streams are Aeron IPC, and between batches reader and media driver do their part in the same thread.
  *
- * <p>Left out: the hand-over between threads, which is most of a round trip. {@code AnswerAdapter} is not measured alone,
+ * <p>Left out: the hand-over between threads, which is most of a round trip. {@code ResponseDecoder} is not measured alone,
  * but in {@code FencedWriter.poll}. Allocation is of all threads of that JVM: what JMH keeps of its samples is in it, so
  * a step that allocates nothing shows some bytes.
  */

@@ -43,7 +43,7 @@ class StepTest {
 
     @Test
     void aStepIsMeasuredInAProcessOfItsOwnWhichLeavesNothing() throws IOException {
-        final Step step = step("AnswerPublisher.onAnswer");
+        final Step step = step("ResponsePublisher.onAnswer");
         final List<Measure> rows = measure(step, false);
         assertEquals(Outcome.REPORTED, rows.get(0).outcome(), rows::toString);
         assertTrue(rows.get(0).figures().get(0).spread().min() > 0, rows::toString);

@@ -87,7 +87,7 @@ public final class GatewaySession implements AutoCloseable {
         this.isMember = gateway.isMember();
         this.number = number;
         this.clientId = clientId;
-        final AnswerAdapter adapter = new AnswerAdapter(new Answers());
+        final ResponseDecoder adapter = new ResponseDecoder(new Answers());
         this.connection = GatewayConnection.ofSession(
                 aeron,
                 gateway,

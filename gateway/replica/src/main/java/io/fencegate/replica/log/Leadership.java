@@ -5,8 +5,8 @@ import io.fencegate.core.grant.Sealer;
 import io.fencegate.replica.state.AckTracker;
 import io.fencegate.replica.state.LeaderRules;
 import io.fencegate.replica.state.ReplicaState;
+import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.LineLaw;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.SessionLimits;
@@ -64,7 +64,7 @@ public final class Leadership {
     }
 
     /** {@return the rules for the event loop} */
-    public LineLaw rules() {
+    public GatewayRules rules() {
         return rules;
     }
 

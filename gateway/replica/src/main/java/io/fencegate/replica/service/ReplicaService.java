@@ -14,7 +14,7 @@ import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.JournalServer;
 import io.fencegate.replica.transfer.MemberJournalFiles;
-import io.fencegate.storage.line.LineAgent;
+import io.fencegate.storage.line.EventLoopAgent;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -44,7 +44,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private final Replica replica;
     private final LeaderDuty leader;
     private Cluster cluster;
-    private LineAgent line;
+    private EventLoopAgent line;
     private JournalServer server;
     private volatile JournalSeeding seeding;
     private volatile boolean isCancelled;

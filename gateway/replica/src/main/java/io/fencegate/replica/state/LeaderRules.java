@@ -1,10 +1,10 @@
 package io.fencegate.replica.state;
 
 import io.fencegate.core.fence.FenceTable;
+import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.LineLaw;
 import io.fencegate.storage.flow.RequestHandler;
-import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.AnswerKind;
@@ -20,8 +20,8 @@ import io.fencegate.storage.session.SessionLimits;
  *
  * <p>The service thread; does not allocate.
  */
-public final class LeaderRules implements LineLaw {
-    private final ServingLaw rules;
+public final class LeaderRules implements GatewayRules {
+    private final ServingRules rules;
     private final Proposals proposals;
     private final FenceTable committed;
     private final Outlet responses;
@@ -46,7 +46,7 @@ public final class LeaderRules implements LineLaw {
         this.proposals = proposals;
         this.committed = committed;
         this.responses = responses;
-        rules = new ServingLaw(parts, limits, this::onResponse, tally);
+        rules = new ServingRules(parts, limits, this::onResponse, tally);
     }
 
     @Override

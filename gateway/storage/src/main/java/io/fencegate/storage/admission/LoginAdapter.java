@@ -14,7 +14,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.line.RequestFrames;
+import io.fencegate.storage.line.FrameReader;
 import io.fencegate.storage.session.LoginAttempt;
 import org.agrona.DirectBuffer;
 
@@ -29,7 +29,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Logins logins;
-    private final RequestFrames requests;
+    private final FrameReader requests;
     private final LoginAttempt attempt;
     private final LoginPublisher publisher;
 
@@ -37,7 +37,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
         this.logins = logins;
         attempt = new LoginAttempt(logins.credentials());
         publisher = new LoginPublisher(answers);
-        this.requests = RequestFrames.of(requests, this, () -> refuse(attempt.onOther(), 0));
+        this.requests = FrameReader.of(requests, this, () -> refuse(attempt.onOther(), 0));
     }
 
     /** Goes on by a message at most; returns how far the login has come that the client knows of. */

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /** A client's two Aeron streams, as the event loop reads requests from one and sends responses on the other. */
-final class ClientConnection extends RequestFrames implements Caller {
+final class ClientConnection extends FrameReader implements Caller {
     /**
      * How long a pipelining IPC client is not polled once its requests are all read. Polling takes the cache line that the
      * client writes next, and stalls it for each request. A lone request starts no pause.
@@ -21,9 +21,9 @@ final class ClientConnection extends RequestFrames implements Caller {
 
     private final ClientChannel channel;
     private final Session session;
-    private final RequestAdapter decoder;
+    private final RequestDecoder decoder;
     private final RequestAssembler assembler;
-    private final AnswerWay way;
+    private final ResponseTarget way;
     private final Handover handover;
     private final NanoClock cycleClock;
     private final int transport;
@@ -35,8 +35,8 @@ final class ClientConnection extends RequestFrames implements Caller {
 
     ClientConnection(
             final ClientChannel channel,
-            final RequestAdapter decoder,
-            final AnswerWay way,
+            final RequestDecoder decoder,
+            final ResponseTarget way,
             final Handover handover,
             final NanoClock cycleClock) {
         super(channel.requests());
@@ -47,7 +47,9 @@ final class ClientConnection extends RequestFrames implements Caller {
         this.way = way;
         this.handover = handover;
         this.cycleClock = cycleClock;
-        transport = channel.answers().channel().startsWith(CommonContext.IPC_CHANNEL) ? LineAgent.IPC : LineAgent.UDP;
+        transport = channel.answers().channel().startsWith(CommonContext.IPC_CHANNEL)
+                ? EventLoopAgent.IPC
+                : EventLoopAgent.UDP;
         pollAtNs = cycleClock.nanoTime();
     }
 
@@ -67,7 +69,7 @@ final class ClientConnection extends RequestFrames implements Caller {
             assembler.intake(allowed);
         }
         final int fragments = poll(limit);
-        if (fragments > 1 && fragments < limit && transport == LineAgent.IPC) {
+        if (fragments > 1 && fragments < limit && transport == EventLoopAgent.IPC) {
             pollAtNs = nowNs + BATCH_NS;
         }
         return fragments;

@@ -18,14 +18,14 @@ final class RefusalPublisher implements Outlet {
     private final WriteRefusedEncoder writeRefused = new WriteRefusedEncoder();
     private final RequestRefusedEncoder requestRefused = new RequestRefusedEncoder();
     private final BufferClaim claim = new BufferClaim();
-    private final AnswerWay way;
+    private final ResponseTarget way;
 
     /**
      * Speaks to one client after the other.
      *
      * @param way to the client whose turn it is
      */
-    RefusalPublisher(final AnswerWay way) {
+    RefusalPublisher(final ResponseTarget way) {
         this.way = way;
     }
 

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class RequestAssembler implements ControlledFragmentHandler {
     private final Session session;
-    private final RequestAdapter requests;
+    private final RequestDecoder requests;
     private final int messageLengthMax;
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private int length;
@@ -35,7 +35,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
      * @param requests takes whole messages
      * @param messageLengthMax longest message that is kept whole, in bytes
      */
-    RequestAssembler(final Session session, final RequestAdapter requests, final int messageLengthMax) {
+    RequestAssembler(final Session session, final RequestDecoder requests, final int messageLengthMax) {
         this.session = session;
         this.requests = requests;
         this.messageLengthMax = messageLengthMax;
@@ -74,8 +74,8 @@ final class RequestAssembler implements ControlledFragmentHandler {
         return intake == Intake.ALL
                 || intake.takes(
                         isBegin
-                                ? RequestAdapter.templateId(buffer, offset, length)
-                                : RequestAdapter.templateId(message, 0, this.length));
+                                ? RequestDecoder.templateId(buffer, offset, length)
+                                : RequestDecoder.templateId(message, 0, this.length));
     }
 
     /** Nothing more can be read of the client: it hears so, if there is room for that, and leaves. */

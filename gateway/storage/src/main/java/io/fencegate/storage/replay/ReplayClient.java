@@ -13,7 +13,7 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.RequestFrames;
+import io.fencegate.storage.line.FrameReader;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
@@ -48,7 +48,7 @@ final class ReplayClient implements AutoCloseable {
     private final ReplayRequest request = new ReplayRequest();
     private final RecordView lastRecord = new RecordView();
     private final ClientChannel channel;
-    private final RequestFrames requests;
+    private final FrameReader requests;
     private final long number;
     private final boolean hasRoom;
     private final ReplaySource source;
@@ -87,7 +87,7 @@ final class ReplayClient implements AutoCloseable {
             final ReplaySource source,
             final ResourceInquiry inquiry) {
         this.channel = channel;
-        requests = RequestFrames.of(channel.requests(), this::onRequest, () -> end(Verdict.MALFORMED, 0));
+        requests = FrameReader.of(channel.requests(), this::onRequest, () -> end(Verdict.MALFORMED, 0));
         this.number = number;
         this.hasRoom = hasRoom;
         this.source = source;

@@ -16,7 +16,7 @@ public final class Session {
     private final SessionLimits limits;
     private final NamePrefix prefix;
     private final SessionIdentity identity;
-    private final AnswerQueue answers;
+    private final ResponseQueue answers;
     private final PendingWrite pendingWrite = new PendingWrite();
     private SessionState state = SessionState.HELLO_AWAITED;
     private SessionEnd end;
@@ -60,7 +60,7 @@ public final class Session {
         this.limits = limits;
         identity = new SessionIdentity(principal);
         this.prefix = prefix;
-        answers = new AnswerQueue(limits.answersPendingMax());
+        answers = new ResponseQueue(limits.answersPendingMax());
         helloAwaitedNs = nowNs;
         heardNs = nowNs;
     }
@@ -194,7 +194,7 @@ public final class Session {
     }
 
     /** The pending answers. @return never another queue */
-    public AnswerQueue answers() {
+    public ResponseQueue answers() {
         return answers;
     }
 

@@ -65,8 +65,8 @@ class ClientConnectionTest {
                 aeron.addExclusivePublication(CHANNEL, 2),
                 new Session(SessionLimits.DEFAULT, 0),
                 null);
-        connection =
-                new ClientConnection(channel, new RequestAdapter(ignoring), new AnswerWay(), new Handover(1), clock);
+        connection = new ClientConnection(
+                channel, new RequestDecoder(ignoring), new ResponseTarget(), new Handover(1), clock);
     }
 
     private int sendAndPoll(final int count) {

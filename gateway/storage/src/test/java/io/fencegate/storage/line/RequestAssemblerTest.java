@@ -88,7 +88,7 @@ class RequestAssemblerTest {
                     return null;
                 });
         return new RequestAssembler(
-                new Session(SessionLimits.DEFAULT, 0), new RequestAdapter(handler), MESSAGE_LENGTH_MAX);
+                new Session(SessionLimits.DEFAULT, 0), new RequestDecoder(handler), MESSAGE_LENGTH_MAX);
     }
 
     private Header header(final byte flags) {

@@ -24,12 +24,12 @@ import io.fencegate.storage.admission.Logins;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SyncAgent;
-import io.fencegate.storage.flow.LineDuty;
+import io.fencegate.storage.flow.DutyCycle;
 import io.fencegate.storage.line.Errands;
+import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
-import io.fencegate.storage.line.LineAgent;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.replay.ReplayAgent;
@@ -69,7 +69,7 @@ class LineByHandTest {
     private OffHeapFenceTable fences;
     private Journal journal;
     private AdmissionAgent admission;
-    private LineAgent line;
+    private EventLoopAgent line;
     private SyncAgent fenceSync;
     private SyncAgent recordSync;
     private WireClient alice;
@@ -96,7 +96,7 @@ class LineByHandTest {
                 new Logins(CredentialBook.NONE, counters),
                 SystemNanoClock.INSTANCE);
         errands = new Errands();
-        line = new LineAgent(
+        line = new EventLoopAgent(
                 fixture.limits,
                 handover,
                 errands,
@@ -151,7 +151,7 @@ class LineByHandTest {
                 turn();
                 return counters.get(GatewayCounter.SESSIONS) == 17;
             });
-            skippedNs = 2 * LineDuty.AWAKE_NS;
+            skippedNs = 2 * DutyCycle.AWAKE_NS;
             turn();
             for (final WireClient client : silent) {
                 client.sendHello(1);

@@ -10,7 +10,8 @@ public final class AnswerFuzz {
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final Listener listener = new Listener();
-        new AnswerAdapter(listener.as(GatewayAnswers.class)).onFragment(new UnsafeBuffer(bytes), 0, bytes.length, null);
+        new ResponseDecoder(listener.as(GatewayAnswers.class))
+                .onFragment(new UnsafeBuffer(bytes), 0, bytes.length, null);
         listener.mustHaveHeardOnce();
     }
 }

@@ -11,7 +11,7 @@ public final class RequestFuzz {
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final Listener listener = new Listener();
-        new RequestAdapter(listener.as(RequestHandler.class))
+        new RequestDecoder(listener.as(RequestHandler.class))
                 .onMessage(null, new UnsafeBuffer(bytes), 0, bytes.length, bytes.length);
         listener.mustHaveHeardOnce();
     }

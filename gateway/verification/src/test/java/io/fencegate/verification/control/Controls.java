@@ -11,7 +11,7 @@ final class Controls {
     private static final String SUCCESSION = "io.fencegate.core.lease.Succession";
     private static final String TOKENS = "io.fencegate.core.lease.order.TokenSequence";
     private static final String CLOCK = "io.fencegate.core.lease.order.LogClock";
-    private static final String FLOW = "io.fencegate.storage.flow.LineFlow";
+    private static final String FLOW = "io.fencegate.storage.flow.RequestProcessor";
     private static final String ANSWER = "io.fencegate.storage.session.Answer";
     private static final String BOOK = "io.fencegate.client.session.writer.WriteBook";
     private static final String SEALER = "io.fencegate.core.grant.Sealer";
@@ -43,7 +43,7 @@ final class Controls {
                     Patch.call(
                             FLOW,
                             "onWrite",
-                            "LineFlow.decideWrite",
+                            "RequestProcessor.decideWrite",
                             "{ $_ = $proceed($$); if ($_ == " + VERDICT + ".STALE_TOKEN) $_ = " + VERDICT
                                     + ".ACCEPTED; }"),
                     Patch.before(FENCES, "accepted", "{ if ($2 != this.token($1)) return; }")),
@@ -127,7 +127,7 @@ final class Controls {
                     2,
                     300,
                     Patch.body(
-                            "io.fencegate.storage.flow.ServingLaw",
+                            "io.fencegate.storage.flow.ServingRules",
                             "durablePosition",
                             "{ return recorder.position(); }")),
             Control.of(
@@ -154,7 +154,7 @@ final class Controls {
                     Patch.call(
                             FLOW,
                             "onWrite",
-                            "LineFlow.decideWrite",
+                            "RequestProcessor.decideWrite",
                             "{ $_ = $proceed($$); if ($_ == " + VERDICT + ".SEQUENCE_GAP) $_ = " + VERDICT
                                     + ".ACCEPTED; }")),
             Control.of(
@@ -165,7 +165,7 @@ final class Controls {
                     Patch.call(
                             FLOW,
                             "onWrite",
-                            "LineFlow.decideWrite",
+                            "RequestProcessor.decideWrite",
                             "{ $_ = $proceed($$); if ($_ == " + VERDICT + ".DUPLICATE) $_ = " + VERDICT
                                     + ".ACCEPTED; }"),
                     Patch.before(FENCES, "accepted", "{ if ($3 <= this.sequenceLast($1)) return; }")),

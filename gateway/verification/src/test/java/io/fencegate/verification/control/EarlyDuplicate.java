@@ -2,8 +2,8 @@ package io.fencegate.verification.control;
 
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.session.AnswerQueue;
 import io.fencegate.storage.session.Outlet;
+import io.fencegate.storage.session.ResponseQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ public final class EarlyDuplicate implements Function<String, List<String>> {
     @Override
     public List<String> apply(final String ignored) {
         final List<String> complaints = new ArrayList<>();
-        final AnswerQueue answers = new AnswerQueue(1);
+        final ResponseQueue answers = new ResponseQueue(1);
         answers.reserve().writeAccepted(Verdict.DUPLICATE, 0, Token.of(1, 1), 1, POSITION);
         answers.add();
         if (release(answers, POSITION - 1) != 0) {
@@ -29,7 +29,7 @@ public final class EarlyDuplicate implements Function<String, List<String>> {
         return complaints;
     }
 
-    private static int release(final AnswerQueue answers, final long durablePosition) {
+    private static int release(final ResponseQueue answers, final long durablePosition) {
         return answers.release(null, durablePosition, 0, (session, answer, durable) -> Outlet.Result.SENT);
     }
 }

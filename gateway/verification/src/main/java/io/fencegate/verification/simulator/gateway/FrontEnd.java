@@ -1,8 +1,8 @@
 package io.fencegate.verification.simulator.gateway;
 
-import io.fencegate.storage.flow.LineDuty;
-import io.fencegate.storage.flow.LineLaw;
-import io.fencegate.storage.flow.RecoveringLaw;
+import io.fencegate.storage.flow.DutyCycle;
+import io.fencegate.storage.flow.GatewayRules;
+import io.fencegate.storage.flow.RecoveringRules;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.session.Answer;
@@ -29,7 +29,7 @@ public final class FrontEnd {
     private final GatewaySettings settings;
     private final Chance chance;
     private final Host host;
-    private LineDuty duty;
+    private DutyCycle duty;
     private SimulatedCaller turnedTo;
     private Request served;
 
@@ -60,18 +60,18 @@ public final class FrontEnd {
 
     /** Starts an event loop that refuses sessions. @param nowNs the process's clock */
     public void start(final long nowNs) {
-        duty = new LineDuty(new RecoveringLaw(this::send, verdicts), verdicts, nowNs);
+        duty = new DutyCycle(new RecoveringRules(this::send, verdicts), verdicts, nowNs);
     }
 
     /** Begins to serve. @param rules that decide requests @param nowNs the process's clock */
-    public void serve(final LineLaw rules, final long nowNs) {
+    public void serve(final GatewayRules rules, final long nowNs) {
         duty.law(rules, nowNs);
     }
 
     /** Ends all sessions without their pending responses, and refuses new ones. @param nowNs the process's clock */
     public void standBy(final long nowNs) {
         duty.endSessions(SessionEnd.NOT_LEADER);
-        duty.law(new RecoveringLaw(this::send, verdicts), nowNs);
+        duty.law(new RecoveringRules(this::send, verdicts), nowNs);
     }
 
     /** Drops all connections, because the process has died. */

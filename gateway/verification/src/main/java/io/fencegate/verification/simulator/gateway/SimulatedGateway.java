@@ -3,7 +3,7 @@ package io.fencegate.verification.simulator.gateway;
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Answer;
 import io.fencegate.verification.history.Event;
@@ -161,7 +161,7 @@ public final class SimulatedGateway extends Actor {
         final LawParts parts =
                 new LawParts(fences, sealer, journal, journal, settings.disk().isSyncedFirst());
         frontEnd.serve(
-                new ServingLaw(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()), clockNs());
+                new ServingRules(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()), clockNs());
         isServing = true;
         wake(0);
     }

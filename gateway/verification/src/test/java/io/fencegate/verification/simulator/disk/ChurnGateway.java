@@ -9,7 +9,7 @@ import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceLogAudit;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Outlet;
@@ -19,7 +19,7 @@ import io.fencegate.storage.session.SessionLimits;
 final class ChurnGateway implements AutoCloseable, Tally, DiskListener {
     final JournalWriter journal;
     final OffHeapFenceTable fences;
-    ServingLaw rules;
+    ServingRules rules;
     private final boolean isSynced;
 
     ChurnGateway(final SimulatedDisk disk, final int capacity, final int nameBytes, final boolean isSynced) {
@@ -30,7 +30,7 @@ final class ChurnGateway implements AutoCloseable, Tally, DiskListener {
 
     void start(final Outlet responses) {
         fences.raiseFloor(journal.start(0, new FenceRecovery(fences, "simulated", false, () -> {})));
-        rules = new ServingLaw(
+        rules = new ServingRules(
                 new LawParts(fences, Sealer.none(), journal, journal, isSynced),
                 SessionLimits.DEFAULT,
                 responses,

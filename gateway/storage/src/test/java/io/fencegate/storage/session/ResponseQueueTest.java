@@ -12,12 +12,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Answers leave in the order of the requests, and none before what it tells of is durable. */
-class AnswerQueueTest {
+class ResponseQueueTest {
     private static final int CAPACITY = 3;
     private static final int HANDLE = 7;
     private static final long TOKEN = 11;
 
-    private final AnswerQueue queue = new AnswerQueue(CAPACITY);
+    private final ResponseQueue queue = new ResponseQueue(CAPACITY);
     private final List<Long> sent = new ArrayList<>();
     private final Outlet outlet = (session, answer, durable) -> {
         sent.add(answer.sequence());

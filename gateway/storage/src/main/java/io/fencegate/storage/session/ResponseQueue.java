@@ -1,18 +1,12 @@
 package io.fencegate.storage.session;
 
 /**
- * The pending answers of one session. They leave strictly in the order of the requests, and each only when what it tells
- * of is durable. Behind the last place is one more, for the refusal that says that the queue is full; when that is taken
- * too, nothing more may be read of the session until an answer has left.
+ * The pending responses of one session. They are sent in request order, each once what it reports is durable. One extra slot
+ * holds the {@code OVERLOADED} refusal; while that is taken too, the session is not read.
  *
- * <pre>
- *    head                                count      capacity   capacity + 1
- *     |  1st pending |  2nd  |  …  |  reserved  |  …  |  OVERLOADED |
- * </pre>
- *
- * <p>Its places are made at start. The line's thread.
+ * <p>All slots are allocated at the start. Event loop only.
  */
-public final class AnswerQueue {
+public final class ResponseQueue {
     private final Answer[] places;
     private final int capacity;
     private int head;
@@ -24,7 +18,7 @@ public final class AnswerQueue {
      *
      * @param capacity answers that may be pending, positive
      */
-    public AnswerQueue(final int capacity) {
+    public ResponseQueue(final int capacity) {
         if (capacity < 1) {
             throw new IllegalArgumentException("response queue capacity must be positive: capacity=" + capacity);
         }

@@ -15,12 +15,8 @@ import io.fencegate.codecs.wire.WriteRefusedDecoder;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
-/**
- * Decodes a gateway's answers inward. What it cannot read it hands on as such, and never throws.
- *
- * <p>The client's thread.
- */
-final class AnswerAdapter implements FragmentHandler {
+/** Decodes a gateway's responses on the client's thread. It reports what it cannot read, and never throws. */
+final class ResponseDecoder implements FragmentHandler {
     private static final int ACCEPTED_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + WriteAcceptedDecoder.BLOCK_LENGTH;
     private static final long ACCEPTED_HEADER =
             WireTemplates.headerOf(WriteAcceptedDecoder.TEMPLATE_ID, WriteAcceptedDecoder.BLOCK_LENGTH);
@@ -35,7 +31,7 @@ final class AnswerAdapter implements FragmentHandler {
     private final RequestRefusedDecoder requestRefused = new RequestRefusedDecoder();
     private final GatewayAnswers answers;
 
-    AnswerAdapter(final GatewayAnswers answers) {
+    ResponseDecoder(final GatewayAnswers answers) {
         this.answers = answers;
     }
 

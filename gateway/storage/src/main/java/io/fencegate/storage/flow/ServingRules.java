@@ -12,15 +12,15 @@ import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.storage.session.Sessions;
 
-/** The line while it serves: requests are decided, answers wait for what they tell of. The line's thread. */
-public final class ServingLaw implements LineLaw, Outlet {
+/** The rules of a serving gateway: requests are decided, and responses wait until what they report is durable. */
+public final class ServingRules implements GatewayRules, Outlet {
     private final FenceTable fences;
     private final Recorder recorder;
     private final SyncProgress synced;
     private final boolean isDurableOnceSynced;
     private final Refusals refusals;
     private final Sessions sessions;
-    private final LineFlow flow;
+    private final RequestProcessor flow;
     private final OpenGate opens;
     private final Outlet answers;
     private final Tally tally;
@@ -33,7 +33,7 @@ public final class ServingLaw implements LineLaw, Outlet {
      * @param answers takes what may leave; it is encoded, or a read turned into a refusal if its record cannot be told
      * @param tally of the verdicts
      */
-    public ServingLaw(final LawParts parts, final SessionLimits limits, final Outlet answers, final Tally tally) {
+    public ServingRules(final LawParts parts, final SessionLimits limits, final Outlet answers, final Tally tally) {
         this.answers = answers;
         this.tally = tally;
         sessions = new Sessions(limits.sessionsMax());
@@ -43,7 +43,7 @@ public final class ServingLaw implements LineLaw, Outlet {
         isDurableOnceSynced = parts.isDurableOnceSynced();
         refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), tally);
         final FenceProof proof = new FenceProof(fences, parts.sealer());
-        flow = new LineFlow(sessions, parts, proof, refusals, tally);
+        flow = new RequestProcessor(sessions, parts, proof, refusals, tally);
         opens = new OpenGate(fences, proof, this::sendAndCount, this::onOpenDecided);
     }
 

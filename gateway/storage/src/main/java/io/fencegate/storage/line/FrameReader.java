@@ -6,13 +6,12 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads the requests of one client, frame by frame. Over UDP anybody can send frames, and the media driver puts them into the log
- * as they come: one whose length is a lie leads whoever reads it out of the log. Here it ends that client's requests, and
- * nothing else.
+ * Reads one client's request frames. Over UDP anybody can send a frame with a false length, which would lead a reader out of
+ * the log buffer. Such a frame ends only that client's requests.
  *
- * <p>The thread of the agent that serves the client.
+ * <p>Used by the thread of the agent that serves the client.
  */
-public abstract class RequestFrames implements ControlledFragmentHandler {
+public abstract class FrameReader implements ControlledFragmentHandler {
     private final Image log;
     private boolean isInHandler;
     private boolean isBroken;
@@ -22,7 +21,7 @@ public abstract class RequestFrames implements ControlledFragmentHandler {
      *
      * @param log of the client's requests
      */
-    protected RequestFrames(final Image log) {
+    protected FrameReader(final Image log) {
         this.log = log;
     }
 
@@ -34,8 +33,8 @@ public abstract class RequestFrames implements ControlledFragmentHandler {
      * @param onBroken called once, if nothing more can be read
      * @return the reader
      */
-    public static RequestFrames of(final Image log, final ControlledFragmentHandler handler, final Runnable onBroken) {
-        return new RequestFrames(log) {
+    public static FrameReader of(final Image log, final ControlledFragmentHandler handler, final Runnable onBroken) {
+        return new FrameReader(log) {
             @Override
             protected Action onFrame(
                     final DirectBuffer buffer, final int offset, final int length, final Header header) {

@@ -4,12 +4,12 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
 /**
- * The line's turn: every client's requests are read in turn, a few at a time, and decided; answers are let go; sessions at
- * their end end. A turn is {@link #beginTurn}, {@link #serve}, and now and then {@link #tendSessions}.
+ * The event loop's duty cycle: polls a few requests of each session, sends the responses that are ready, and ends sessions that
+ * are over. A cycle is {@link #beginTurn}, {@link #serve}, and now and then {@link #tendSessions}.
  *
- * <p>The line's thread; after warm-up a turn without clients that come or go does not allocate.
+ * <p>Event loop only. After warm-up it allocates only when a client connects or leaves.
  */
-public final class LineDuty {
+public final class DutyCycle {
     /** Clients that spoke lately whose requests are looked for in one turn. */
     public static final int AWAKE_PER_TURN = 64;
 
@@ -47,7 +47,7 @@ public final class LineDuty {
 
     private final Tally tally;
 
-    private LineLaw law;
+    private GatewayRules law;
     private int awakeNext;
     private int asleepNext;
     private int looksOfMany;
@@ -61,11 +61,11 @@ public final class LineDuty {
     /**
      * A line without clients.
      *
-     * @param law that holds until {@link #law(LineLaw)}
+     * @param law that holds until {@link #law(GatewayRules)}
      * @param tally of sessions
      * @param nowNs of a clock that only rises, in nanoseconds
      */
-    public LineDuty(final LineLaw law, final Tally tally, final long nowNs) {
+    public DutyCycle(final GatewayRules law, final Tally tally, final long nowNs) {
         this.law = law;
 
         this.tally = tally;
@@ -84,7 +84,7 @@ public final class LineDuty {
      * @param next that decides what follows
      * @param epochNs nanoseconds since 1970-01-01T00:00Z
      */
-    public void law(final LineLaw next, final long epochNs) {
+    public void law(final GatewayRules next, final long epochNs) {
         law = next;
         law.onTurn(nowNs, epochNs);
     }

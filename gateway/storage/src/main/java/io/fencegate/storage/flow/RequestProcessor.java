@@ -10,8 +10,8 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Answer;
-import io.fencegate.storage.session.AnswerQueue;
 import io.fencegate.storage.session.FenceProof;
+import io.fencegate.storage.session.ResponseQueue;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionNumbers;
@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Runs on the event loop and does not allocate.
  */
-final class LineFlow implements RequestHandler {
+final class RequestProcessor implements RequestHandler {
     private final RecordRef record = new RecordRef();
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
     private final Sessions sessions;
@@ -47,7 +47,7 @@ final class LineFlow implements RequestHandler {
      * @param refusals that are journaled
      * @param tally of the verdicts
      */
-    LineFlow(
+    RequestProcessor(
             final Sessions sessions,
             final LawParts parts,
             final FenceProof proof,
@@ -99,7 +99,7 @@ final class LineFlow implements RequestHandler {
         if (refusesBeforeHello(session, WireTemplates.OPEN)) {
             return;
         }
-        final AnswerQueue answers = session.answers();
+        final ResponseQueue answers = session.answers();
         final Answer answer = answers.reserve();
         final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
         final Verdict verdict = refusal == null ? opens.decide(open) : refusal;
@@ -119,7 +119,7 @@ final class LineFlow implements RequestHandler {
         if (refusesBeforeHello(session, WireTemplates.WRITE)) {
             return;
         }
-        final AnswerQueue answers = session.answers();
+        final ResponseQueue answers = session.answers();
         final Answer answer = answers.reserve();
         final Verdict verdict = decideWrite(session, write);
         if (verdict == Verdict.ACCEPTED) {

@@ -30,12 +30,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The line without Aeron, Chronicle, threads and clocks: which effects a request has, and in which order. */
-class LineDutyTest {
+class DutyCycleTest {
     private static final long ALICE = 0xA11CE;
     private static final long BOB = 0xB0B;
     private static final long T1 = Token.of(1, 1);
     private static final long T2 = Token.of(1, 2);
-    private static final long TURN_NS = LineDuty.TEND_INTERVAL_NS;
+    private static final long TURN_NS = DutyCycle.TEND_INTERVAL_NS;
     private static final long ANSWER_TIMEOUT_NS = 100_000_000L;
     private static final SessionLimits LIMITS = new SessionLimits(4, 2, 1_000_000_000L, ANSWER_TIMEOUT_NS, 1);
 
@@ -69,7 +69,7 @@ class LineDutyTest {
             blockedCount++;
         }
     };
-    private final LineDuty duty = new LineDuty(new RecoveringLaw(this::onAnswer, tally), tally, 0);
+    private final DutyCycle duty = new DutyCycle(new RecoveringRules(this::onAnswer, tally), tally, 0);
     private final PaperCaller alice = new PaperCaller(LIMITS, 0);
     private final PaperCaller bob = new PaperCaller(LIMITS, 0);
     private Verdict readRefusal;
@@ -395,10 +395,10 @@ class LineDutyTest {
         hello(alice, ALICE);
         open(alice, ALICE, T1);
 
-        for (int i = 0; i < 1000 / LineDuty.ASLEEP_OF_MANY_PER_TURN; i++) {
+        for (int i = 0; i < 1000 / DutyCycle.ASLEEP_OF_MANY_PER_TURN; i++) {
             final int answered = effects.size();
             open(alice, BOB, 0);
-            assertEquals(LineDuty.ASLEEP_OF_MANY_PER_TURN, polls(silent, this::pollOnce));
+            assertEquals(DutyCycle.ASLEEP_OF_MANY_PER_TURN, polls(silent, this::pollOnce));
             assertEquals(0, alice.waiting(), "heard at every turn");
             duty.releaseAnswers();
             recorder.syncFences();
@@ -406,7 +406,7 @@ class LineDutyTest {
         }
         final PaperCaller last = silent.get(silent.size() - 1);
         sayHello(last, BOB);
-        for (int i = 0; i < 1000 / LineDuty.ASLEEP_OF_MANY_PER_TURN * LineDuty.TURNS_PER_LOOK; i++) {
+        for (int i = 0; i < 1000 / DutyCycle.ASLEEP_OF_MANY_PER_TURN * DutyCycle.TURNS_PER_LOOK; i++) {
             pollOnce();
         }
         assertEquals(0, last.waiting(), "whoever wakes up is heard within one round");
@@ -416,18 +416,18 @@ class LineDutyTest {
     void aTurnThatReadsManyRequestsLooksAtMoreSilentClients() {
         serve(false);
         final List<PaperCaller> silent = thousandSilentClients();
-        for (int i = 0; i < LineDuty.REQUESTS_PER_LOOK; i++) {
+        for (int i = 0; i < DutyCycle.REQUESTS_PER_LOOK; i++) {
             final PaperCaller busy = new PaperCaller(LIMITS, nowNs);
             duty.admit(busy);
             busy.sends(duty.requests()::onKeepAlive);
             busy.sends(duty.requests()::onKeepAlive);
         }
 
-        assertEquals(LineDuty.ASLEEP_OF_MANY_PER_TURN + 2, polls(silent, this::pollOnce));
-        for (int i = 1; i < LineDuty.TURNS_PER_LOOK; i++) {
+        assertEquals(DutyCycle.ASLEEP_OF_MANY_PER_TURN + 2, polls(silent, this::pollOnce));
+        for (int i = 1; i < DutyCycle.TURNS_PER_LOOK; i++) {
             assertEquals(0, polls(silent, this::pollOnce), "nobody was heard");
         }
-        assertEquals(LineDuty.ASLEEP_OF_MANY_PER_TURN, polls(silent, this::pollOnce));
+        assertEquals(DutyCycle.ASLEEP_OF_MANY_PER_TURN, polls(silent, this::pollOnce));
     }
 
     @Test
@@ -437,10 +437,10 @@ class LineDutyTest {
         final List<PaperCaller> silent = thousandSilentClients();
         turnsUntilRest();
 
-        assertEquals(LineDuty.ASLEEP_PER_REST, polls(silent, this::turnsUntilRest));
+        assertEquals(DutyCycle.ASLEEP_PER_REST, polls(silent, this::turnsUntilRest));
         final PaperCaller last = silent.get(silent.size() - 1);
         sayHello(last, ALICE);
-        for (int i = 0; i < 1000 / LineDuty.ASLEEP_PER_REST + 1; i++) {
+        for (int i = 0; i < 1000 / DutyCycle.ASLEEP_PER_REST + 1; i++) {
             turnsUntilRest();
         }
         assertEquals(0, last.waiting(), "whoever wakes up waits for few rests");
@@ -472,8 +472,8 @@ class LineDutyTest {
             silent.add(new PaperCaller(LIMITS, nowNs));
             duty.admit(silent.get(i));
         }
-        nowNs += LineDuty.AWAKE_NS + 1;
-        for (int i = 0; i < 1000 / LineDuty.AWAKE_PER_TURN + 1; i++) {
+        nowNs += DutyCycle.AWAKE_NS + 1;
+        for (int i = 0; i < 1000 / DutyCycle.AWAKE_PER_TURN + 1; i++) {
             pollOnce();
         }
         return silent;
@@ -534,7 +534,7 @@ class LineDutyTest {
 
     private void serve(final boolean isDurableOnceSynced) {
         final LawParts parts = new LawParts(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced);
-        duty.law(new ServingLaw(parts, LIMITS, this::onAnswer, tally), nowNs);
+        duty.law(new ServingRules(parts, LIMITS, this::onAnswer, tally), nowNs);
     }
 
     private void hello(final PaperCaller caller, final long clientId) {

@@ -22,13 +22,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the adapter makes of answers, of broken answers, and of bytes that are none. */
-class AnswerAdapterTest {
+class ResponseDecoderTest {
     private static final int FUZZ_ROUNDS = 200_000;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Lines lines = new Lines();
-    private final AnswerAdapter adapter = new AnswerAdapter(lines);
+    private final ResponseDecoder adapter = new ResponseDecoder(lines);
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({

@@ -4,8 +4,8 @@ import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
-/** What the line does with requests, answers and ends of sessions in one of its states. The line's thread. */
-public interface LineLaw {
+/** How the event loop handles requests, responses and session ends in one state of the gateway. Event loop only. */
+public interface GatewayRules {
     /**
      * A turn of the duty cycle begins.
      *

@@ -11,12 +11,10 @@ import io.fencegate.storage.session.SessionEnd;
 import org.agrona.DirectBuffer;
 
 /**
- * Says RECOVERING to every hello while the journal is read: there is no generation yet, so nobody can be welcomed, and
- * nothing but a hello is heard of who was not.
- *
- * <p>The line's thread.
+ * The rules while the journal is recovered: a hello gets {@code RECOVERING}, so no session is established, and every other
+ * request is malformed.
  */
-public final class RecoveringLaw implements LineLaw, RequestHandler {
+public final class RecoveringRules implements GatewayRules, RequestHandler {
     private final Outlet answers;
     private final Tally tally;
     private long turnNs;
@@ -27,7 +25,7 @@ public final class RecoveringLaw implements LineLaw, RequestHandler {
      * @param answers takes refusals
      * @param tally of the verdicts
      */
-    public RecoveringLaw(final Outlet answers, final Tally tally) {
+    public RecoveringRules(final Outlet answers, final Tally tally) {
         this.answers = answers;
         this.tally = tally;
     }

@@ -4,11 +4,11 @@ import io.fencegate.core.fence.FenceTable;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.Durability;
+import io.fencegate.storage.flow.DutyCycle;
+import io.fencegate.storage.flow.GatewayRules;
 import io.fencegate.storage.flow.LawParts;
-import io.fencegate.storage.flow.LineDuty;
-import io.fencegate.storage.flow.LineLaw;
-import io.fencegate.storage.flow.RecoveringLaw;
-import io.fencegate.storage.flow.ServingLaw;
+import io.fencegate.storage.flow.RecoveringRules;
+import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.session.SessionLimits;
@@ -18,12 +18,12 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The line: reads every client's requests in turn, a few at a time, lets them be decided, and lets answers go. It never
- * waits: not for a client, a disk, the media driver or another thread.
+ * The event loop's agent: admits sessions, and runs the {@link DutyCycle} with the clock's time. It never waits for a client,
+ * a disk, the media driver or another thread.
  *
- * <p>One thread; after warm-up a turn without clients that come or go does not allocate.
+ * <p>One thread. After warm-up it allocates only when a client connects or leaves.
  */
-public final class LineAgent implements Agent {
+public final class EventLoopAgent implements Agent {
     /** Name of the line and its thread. */
     public static final String ROLE_NAME = "gate-line";
 
@@ -38,7 +38,7 @@ public final class LineAgent implements Agent {
     /** About a microsecond: a blocking IPC client's next request comes sooner, and a whole duty cycle would notice it later. */
     private static final int LONE_POLLS = 128;
 
-    private final AnswerWay way = new AnswerWay();
+    private final ResponseTarget way = new ResponseTarget();
     private final AtomicReference<Served> served = new AtomicReference<>();
     private final SessionLimits limits;
     private final Handover handover;
@@ -46,8 +46,8 @@ public final class LineAgent implements Agent {
     private final GatewayCounters counters;
     private final NanoClock clock;
     private final EpochClock epochClock;
-    private final RequestAdapter requests;
-    private final LineDuty duty;
+    private final RequestDecoder requests;
+    private final DutyCycle duty;
     private volatile boolean isDraining;
     private volatile boolean isDrained;
     private boolean isServing;
@@ -65,7 +65,7 @@ public final class LineAgent implements Agent {
      * @param clock that only rises
      * @param epochClock wall clock, for the records' timestamps only
      */
-    public LineAgent(
+    public EventLoopAgent(
             final SessionLimits limits,
             final Handover handover,
             final Errands errands,
@@ -78,12 +78,12 @@ public final class LineAgent implements Agent {
         this.counters = counters;
         this.clock = clock;
         this.epochClock = epochClock;
-        final LineLaw law = new RecoveringLaw(new RefusalPublisher(way), counters);
+        final GatewayRules law = new RecoveringRules(new RefusalPublisher(way), counters);
         counters.state(LineState.RECOVERING);
         counters.sessionsMax(limits.sessionsMax());
         nowNs = clock.nanoTime();
-        duty = new LineDuty(law, counters, nowNs);
-        requests = new RequestAdapter(duty.requests());
+        duty = new DutyCycle(law, counters, nowNs);
+        requests = new RequestDecoder(duty.requests());
     }
 
     /**
@@ -104,7 +104,7 @@ public final class LineAgent implements Agent {
      * @return the publisher, for the event loop's thread
      */
     public Outlet responses(final GatewayFacts facts, final RecordReader journal, final FenceTable fences) {
-        return new AnswerPublisher(way, facts, journal, errands.older(), fences);
+        return new ResponsePublisher(way, facts, journal, errands.older(), fences);
     }
 
     /**
@@ -112,7 +112,7 @@ public final class LineAgent implements Agent {
      *
      * @param rules that decide requests from now on
      */
-    public void lead(final LineLaw rules) {
+    public void lead(final GatewayRules rules) {
         switchTo(rules);
         counters.state(LineState.SERVING);
     }
@@ -120,7 +120,7 @@ public final class LineAgent implements Agent {
     /** Ends all sessions without their pending responses, and refuses new ones. The event loop's thread. */
     public void standBy() {
         duty.endSessions(SessionEnd.NOT_LEADER);
-        switchTo(new RecoveringLaw(new RefusalPublisher(way), counters));
+        switchTo(new RecoveringRules(new RefusalPublisher(way), counters));
         counters.state(LineState.STANDBY);
     }
 
@@ -166,7 +166,7 @@ public final class LineAgent implements Agent {
         counters.state(LineState.CLOSED);
     }
 
-    private void switchTo(final LineLaw rules) {
+    private void switchTo(final GatewayRules rules) {
         duty.law(rules, nowNs + epochOffsetNs);
         requests.handler(rules.requests());
     }
@@ -202,7 +202,7 @@ public final class LineAgent implements Agent {
         return 1;
     }
 
-    private LineLaw servingLaw(final Served recovered) {
+    private GatewayRules servingLaw(final Served recovered) {
         final Journal journal = recovered.journal();
         final JournalRecorder recorder = new JournalRecorder(journal, recovered.appended());
         final LawParts parts = new LawParts(
@@ -214,7 +214,7 @@ public final class LineAgent implements Agent {
                 recovered.scope());
         final GatewayFacts facts = new GatewayFacts(
                 journal.identity(), journal.generation(), recovered.payloadLengthMax(), limits.answersPendingMax());
-        return new ServingLaw(parts, limits, responses(facts, journal.reader(), recovered.fences()), counters);
+        return new ServingRules(parts, limits, responses(facts, journal.reader(), recovered.fences()), counters);
     }
 
     private int answerInquiry() {

@@ -22,10 +22,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes answers straight into the log of the client's publication; a read's payload goes there from where it stands in
- * the journal's current segment, or waits until it was fetched from an older one. The line's thread; does not allocate.
+ * Encodes responses directly in the client's term buffer. A read's payload is copied from the current segment, or waits until
+ * it has been fetched from an older one. Event loop only; does not allocate.
  */
-final class AnswerPublisher implements Outlet {
+final class ResponsePublisher implements Outlet {
     private static final int FIXED_LENGTH =
             WireLimits.HEADER_LENGTH + LastRecordEncoder.BLOCK_LENGTH + PayloadEncodingEncoder.varDataEncodingOffset();
 
@@ -37,7 +37,7 @@ final class AnswerPublisher implements Outlet {
     private final UnsafeBuffer fixed = new UnsafeBuffer(new byte[FIXED_LENGTH]);
     private final RecordView record = new RecordView();
     private final BufferClaim claim = new BufferClaim();
-    private final AnswerWay way;
+    private final ResponseTarget way;
     private final RefusalPublisher refusals;
     private final GatewayFacts facts;
     private final RecordReader journal;
@@ -53,8 +53,8 @@ final class AnswerPublisher implements Outlet {
      * @param older records that it does not have at hand
      * @param fences that know which record of a resource is the last one
      */
-    AnswerPublisher(
-            final AnswerWay way,
+    ResponsePublisher(
+            final ResponseTarget way,
             final GatewayFacts facts,
             final RecordReader journal,
             final OlderRecords older,

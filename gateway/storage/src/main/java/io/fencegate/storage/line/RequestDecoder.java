@@ -24,12 +24,12 @@ import io.fencegate.storage.session.SessionState;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes requests: reads nothing before its length is checked, and takes a message for malformed unless schema,
- * template, version, block and every length are exactly those of this build.
+ * Decodes requests. It reads nothing before its length is checked. A message is malformed unless its schema, template,
+ * version, block and lengths all agree.
  *
- * <p>The line's thread; does not allocate.
+ * <p>Event loop only; does not allocate.
  */
-final class RequestAdapter {
+final class RequestDecoder {
     private static final int NAME_HEAD = NameEncodingDecoder.varDataEncodingOffset();
     private static final int PAYLOAD_HEAD = PayloadEncodingDecoder.varDataEncodingOffset();
 
@@ -48,7 +48,7 @@ final class RequestAdapter {
     private final WriteRequest writeRequest = new WriteRequest();
     private RequestHandler handler;
 
-    RequestAdapter(final RequestHandler handler) {
+    RequestDecoder(final RequestHandler handler) {
         this.handler = handler;
     }
 

@@ -2,8 +2,8 @@ package io.fencegate.storage.line;
 
 import io.aeron.ExclusivePublication;
 
-/** Points the publishers to the client whose turn it is. The line's thread. */
-final class AnswerWay {
+/** The session to which the publishers are sending responses. Event loop only. */
+final class ResponseTarget {
     /** Payload that one client is sent in one turn before its other reads wait for the next one, in bytes. */
     static final int PAYLOAD_PER_TURN = 16 << 10;
 
@@ -25,7 +25,7 @@ final class AnswerWay {
     /** Notes that a client of this transport has responses due. */
     void onTransport(final int transport) {
         transports |= transport;
-        isIpc = transport == LineAgent.IPC;
+        isIpc = transport == EventLoopAgent.IPC;
     }
 
     /** Whether the last response was for an IPC client. */
