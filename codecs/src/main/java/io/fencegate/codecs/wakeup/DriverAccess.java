@@ -1,5 +1,7 @@
 package io.fencegate.codecs.wakeup;
 
+import io.fencegate.codecs.idle.ParkSignal;
+
 /**
  * Gets a client's datagrams through its media driver without waiting for the driver's timer. A {@link LocalDriver} is run on
  * the client's thread, a Fencegate driver in another process is woken, and any other driver is left to poll.
@@ -7,8 +9,12 @@ package io.fencegate.codecs.wakeup;
  * <p>One thread at a time.
  */
 public final class DriverAccess implements AutoCloseable {
+private static final long SLEEP_MS = 10;
+
     private final LocalDriver local;
     private final DoorbellRinger ringer;
+private final ParkSignal response = new ParkSignal();
+private boolean isArmed;
 
     /** Connects to a driver that runs. @param aeronDirectory of the driver */
     public DriverAccess(final String aeronDirectory) {
@@ -26,13 +32,63 @@ public final class DriverAccess implements AutoCloseable {
     public void onPublished() {
         if (local == null || !local.isPolled()) {
             ringer.ring();
+        } else if (local.waiters().shouldSleep()) {
+            local.handBack();
         }
+    }
+
+    /**
+     * Asks a local driver to end {@link #trySleep} when a stream has data.
+     *
+     * @param sessionId Aeron's, of the responses
+     */
+    public void watch(final int sessionId) {
+        if (local != null) {
+            local.waiters().add(sessionId, response);
+        }
+    }
+
+    /** The calling thread begins to wait for a response, until {@link #endWait()}. */
+    public void beginWait() {
+        if (local != null) {
+            local.waiters().countWaiting(1);
+        }
+    }
+
+    /** Ends the wait. */
+    public void endWait() {
+        if (local != null) {
+            isArmed = false;
+            response.disarm();
+            local.waiters().countWaiting(-1);
+        }
+    }
+
+    /**
+     * Sleeps until the watched stream has data, or for 10 ms, if too many threads wait to let each of them poll.
+     * Poll between two calls: the first only asks to be woken.
+     *
+     * @return false if the caller should wait in its own way
+     */
+    public boolean trySleep() {
+        if (local == null || !local.waiters().shouldSleep()) {
+            return false;
+        }
+        if (isArmed) {
+            if (local.isPolled()) {
+                local.handBack();
+            }
+            response.await(SLEEP_MS);
+        }
+        isArmed = true;
+        response.arm();
+        return true;
     }
 
     /** Sends and receives, if the driver is in this process. */
     public void poll() {
-        if (local != null) {
-            local.poll();
+        if (local != null && !local.waiters().shouldSleep()) {
+local.poll();
         }
     }
 
@@ -40,7 +96,8 @@ public final class DriverAccess implements AutoCloseable {
     @Override
     public void close() {
         if (local != null) {
-            local.tryFlush();
+            local.waiters().remove(response);
+local.tryFlush();
             local.handBack();
         }
         ringer.ring();

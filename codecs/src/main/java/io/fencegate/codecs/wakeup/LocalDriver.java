@@ -30,6 +30,7 @@ public final class LocalDriver {
     private static final Map<Path, LocalDriver> RUNNING = new ConcurrentHashMap<>();
 
     private final SharedAgent agent = new SharedAgent();
+private final ResponseWaiters waiters = new ResponseWaiters();
     private final List<DatagramChannel> sockets = new ArrayList<>();
     private final List<Doorbell> watchers = new ArrayList<>();
     private final AtomicBoolean wasPolled = new AtomicBoolean();
@@ -131,7 +132,12 @@ public final class LocalDriver {
         watchers.forEach(watcher -> watcher.removeSocket(socket));
     }
 
-    /** Wakes the gateway that uses this driver. @return for use inside the driver's duty cycle only */
+    /** {@return the client threads that wait for this driver's datagrams} */
+public ResponseWaiters waiters() {
+return waiters;
+}
+
+/** Wakes the gateway that uses this driver. @return for use inside the driver's duty cycle only */
     public DoorbellRinger gateway() {
         return gateway;
     }

@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
@@ -38,6 +39,10 @@ final class BlockingWrite {
 
     Receipt write(final DirectBuffer buffer, final int offset, final int length) {
         begin();
+        final DriverAccess driver = link.gateway().sleepingDriver();
+        if (driver != null) {
+            driver.beginWait();
+        }
         try {
             checkSession();
             final long sequence = offer(buffer, offset, length);
@@ -45,10 +50,13 @@ final class BlockingWrite {
                 if (timer.isOver()) {
                     throw late(sequence);
                 }
-                pass();
+                pass(driver);
             }
             return receipt();
         } finally {
+            if (driver != null) {
+                driver.endWait();
+            }
             isUnderWay = false;
         }
     }
@@ -143,7 +151,7 @@ final class BlockingWrite {
      * Passes the time until the answer. What the host's listeners throw meanwhile ends this write as if its time were over:
      * where it is on its way, the writer must be opened again.
      */
-    private void pass() {
+    private void pass(final DriverAccess driver) {
         try {
             int workCount = link.gateway().pollResponses();
             if (!window.hasAnswer()) {
@@ -151,7 +159,8 @@ final class BlockingWrite {
             }
             if (!window.hasAnswer()) {
                 // Not beside an answer: it would be hidden by what a listener throws, and the record written again.
-                timer.idle(workCount);
+final boolean hasSlept = workCount == 0 && driver != null && driver.trySleep();
+timer.idle(hasSlept ? 1 : workCount);
             }
         } catch (final RuntimeException | Error thrown) {
             takeBack();

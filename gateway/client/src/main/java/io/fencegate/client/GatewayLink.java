@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.client.error.FencegateException;
@@ -141,6 +142,11 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     /** Takes in responses and does nothing else, so that they need not wait for the clock and the timeouts. */
     int pollResponses() {
         return session == null ? 0 : session.pollResponses();
+    }
+
+    /** The driver that may put a blocking write to sleep. Null if there is none, or the caller chose how to wait. */
+    DriverAccess sleepingDriver() {
+        return session != null && config.idleStrategies() == ClientConfig.IDLE_STRATEGIES_DEFAULT ? session.watchedDriver() : null;
     }
 
     /** A duty cycle for one writer. */

@@ -36,6 +36,7 @@ public final class GatewayConnection implements AutoCloseable {
     private Subscription answers;
     private ExclusivePublication requests;
     private boolean hadImage;
+private boolean isWatched;
     private boolean isClosed;
 
     private GatewayConnection(
@@ -127,6 +128,10 @@ public final class GatewayConnection implements AutoCloseable {
         }
         final int fragments = answers.poll(assembler, limit);
         hadImage |= fragments > 0;
+        if (fragments > 0 && !isWatched && !gateway.isIpc() && answers.imageCount() > 0) {
+            isWatched = true;
+            driver.watch(answers.imageAtIndex(0).sessionId());
+        }
         return fragments;
     }
 
@@ -211,5 +216,10 @@ public final class GatewayConnection implements AutoCloseable {
         } else if (requests == null && requestsId != Aeron.NULL_VALUE) {
             aeron.asyncRemovePublication(requestsId);
         }
+    }
+
+    /** The driver of a UDP connection that has had a response; otherwise null. */
+    DriverAccess watchedDriver() {
+        return isWatched ? driver : null;
     }
 }

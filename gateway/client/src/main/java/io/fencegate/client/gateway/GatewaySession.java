@@ -1,5 +1,6 @@
 package io.fencegate.client.gateway;
 
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.aeron.Aeron;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
@@ -134,6 +135,11 @@ public final class GatewaySession implements AutoCloseable {
      */
     public int pollResponses() {
         return pending > 0 && state == GatewaySessionState.ACTIVE ? connection.poll() : 0;
+    }
+
+    /** {@return the media driver that can wake a thread for this session's responses, or null} */
+    public DriverAccess watchedDriver() {
+        return connection.watchedDriver();
     }
 
     private boolean isAdded() {

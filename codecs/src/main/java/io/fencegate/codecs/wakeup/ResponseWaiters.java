@@ -1,0 +1,61 @@
+package io.fencegate.codecs.wakeup;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.fencegate.codecs.idle.ParkSignal;
+
+/**
+ * The client threads that wait for responses through one {@link LocalDriver}. While they are few, each polls the driver
+ * itself. When they would take the cores from each other, they sleep, and the driver wakes the one whose datagram arrives.
+ *
+ * <p>Any thread; only adding and removing allocate.
+ */
+public final class ResponseWaiters {
+    private static final int POLLING_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    private final AtomicInteger waiting = new AtomicInteger();
+    private volatile Waiter[] waiters = {};
+    private volatile boolean isEnabled;
+
+    private record Waiter(int sessionId, ParkSignal signal) {}
+
+    /** Creates waiters that never sleep until {@link #enable()} is called. */
+    public ResponseWaiters() {}
+
+    /** The driver will call {@link #onData} for each datagram. */
+    public void enable() {
+        isEnabled = true;
+    }
+
+    /**
+     * Wakes the thread that waits on a stream, after the driver has stored a datagram.
+     *
+     * @param sessionId Aeron's, of the stream
+     */
+    public void onData(final int sessionId) {
+        for (final Waiter waiter : waiters) {
+            if (waiter.sessionId == sessionId) {
+                waiter.signal.wake();
+            }
+        }
+    }
+
+    boolean shouldSleep() {
+        return waiting.get() > POLLING_MAX && isEnabled;
+    }
+
+    void countWaiting(final int delta) {
+        waiting.getAndAdd(delta);
+    }
+
+    synchronized void add(final int sessionId, final ParkSignal signal) {
+        final Waiter[] more = Arrays.copyOf(waiters, waiters.length + 1);
+        more[waiters.length] = new Waiter(sessionId, signal);
+        waiters = more;
+    }
+
+    synchronized void remove(final ParkSignal signal) {
+        waiters = Arrays.stream(waiters).filter(waiter -> waiter.signal != signal).toArray(Waiter[]::new);
+    }
+}
