@@ -5,6 +5,7 @@ import io.fencegate.benchmarks.latency.DisturbedRig;
 import io.fencegate.benchmarks.latency.FirstWritesRig;
 import io.fencegate.benchmarks.latency.MatrixRig;
 import io.fencegate.benchmarks.latency.MemberAllocationRig;
+import io.fencegate.benchmarks.latency.OfferedLoadRig;
 import io.fencegate.benchmarks.latency.RoundTripRig;
 import io.fencegate.benchmarks.latency.SessionsRig;
 import io.fencegate.benchmarks.peers.PeersRig;
@@ -22,6 +23,7 @@ import java.util.List;
 
 /** Every instrument, in the order of the table. */
 final class Rigs {
+    private static final Path HOME = Path.of(System.getProperty("fencegate.home", "."));
     private static final List<Rig> ALL = List.of(
             RoundTripRig.ipc(),
             RoundTripRig.udp(),
@@ -39,7 +41,8 @@ final class Rigs {
             new FirstWritesRig(),
             new StepsRig(),
             new MatrixRig(),
-            PeersRig.of(Path.of(System.getProperty("fencegate.home", "."))));
+            new OfferedLoadRig(HOME),
+            PeersRig.of(HOME));
 
     private Rigs() {}
 

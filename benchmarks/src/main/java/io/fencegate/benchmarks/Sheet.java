@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
@@ -131,6 +132,11 @@ final class Sheet implements Results {
     public void table(final String name, final String markdown) {
         tables.put(name, markdown);
         folder.ifPresent(kept -> kept.table(name, markdown));
+    }
+
+    @Override
+    public void curves(final String chart, final Map<String, SortedMap<Long, Long>> curves) {
+        folder.ifPresent(kept -> kept.curves(chart, curves));
     }
 
     /** Rows stand in the order of their goals, those without one behind them. */

@@ -8,6 +8,7 @@ import io.fencegate.benchmarks.peers.subject.ConnectionPeer;
 import io.fencegate.benchmarks.peers.subject.FencegatePeer;
 import io.fencegate.benchmarks.peers.subject.LoadProcess;
 import io.fencegate.benchmarks.peers.subject.Subject;
+import io.fencegate.benchmarks.rig.PinnedLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,10 @@ final class Deployment implements AutoCloseable {
             throws IOException {
         final List<String> command =
                 Programs.ownJava(adapter, server.endpointsFile().toString(), channel);
+        final List<String> placed = server.spins()
+                ? PinnedLayout.besideServer(command, Programs.ofMachine().find("taskset"))
+                : command;
         subjects.add(new Subject(
-                name, List.of(server.handle()), new LoadProcess(command, Files.createDirectories(directory))));
+                name, List.of(server.handle()), new LoadProcess(placed, Files.createDirectories(directory))));
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -77,12 +78,17 @@ public final class ResultsFolder implements Results {
         }
         final Map<String, Histogram> lines = charts.computeIfAbsent(chart, key -> new LinkedHashMap<>());
         lines.put(name, copy);
-        PercentilePlot.draw(folder.resolve(chart + ".png"), chart, lines);
+        LatencyPlots.drawPercentiles(folder.resolve(chart + ".png"), chart, lines);
     }
 
     @Override
     public void table(final String name, final String markdown) {
         write(name + ".md", markdown);
+    }
+
+    @Override
+    public void curves(final String chart, final Map<String, SortedMap<Long, Long>> curves) {
+        LatencyPlots.drawCurves(folder.resolve(chart + ".png"), chart, curves);
     }
 
     private void write(final String name, final String text) {

@@ -3,6 +3,9 @@ package io.fencegate.benchmarks.rig;
 import io.fencegate.app.cores.ProcessThreads;
 import io.fencegate.tuning.LinuxHost;
 import io.fencegate.tuning.cpu.CorePlan;
+import io.fencegate.tuning.cpu.CpuList;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +42,23 @@ public final class PinnedLayout implements AutoCloseable {
                 threads.tryMove(task.id(), isServer ? Set.of(cores.eventLoop().id()) : cores.others());
             }
         });
+    }
+
+    /**
+     * Keeps a program off the core that a pinned server takes, as {@code fencegate plan} advises.
+     *
+     * @param command the program and its arguments
+     * @param taskset the program of that name, or null if there is none
+     * @return the command to run
+     */
+    public static List<String> besideServer(final List<String> command, final Path taskset) {
+        final List<String> confined = new ArrayList<>();
+        if (taskset != null) {
+            plan().ifPresent(cores ->
+                    confined.addAll(List.of(taskset.toString(), "-c", CpuList.format(cores.others()))));
+        }
+        confined.addAll(command);
+        return confined;
     }
 
     /** Restores the affinity. */

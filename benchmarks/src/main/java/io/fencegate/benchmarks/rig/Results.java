@@ -1,5 +1,7 @@
 package io.fencegate.benchmarks.rig;
 
+import java.util.Map;
+import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 
 /** Where a rig leaves what is more than a row: kept in a folder, or let go. One thread. */
@@ -33,4 +35,14 @@ public interface Results {
      * @param markdown the text
      */
     void table(String name, String markdown);
+
+    /**
+     * Keeps a plot of latency against load as {@code chart.png}. By default it keeps nothing.
+     *
+     * @param chart lower case, digits, dashes
+     * @param curves by name; each maps writes per second to nanoseconds
+     */
+    default void curves(final String chart, final Map<String, SortedMap<Long, Long>> curves) {
+        // Nobody asked for files.
+    }
 }

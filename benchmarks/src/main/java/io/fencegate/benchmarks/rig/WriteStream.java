@@ -65,13 +65,26 @@ public final class WriteStream implements WriteListener, AutoCloseable {
             final long serial,
             final int messageLength,
             final Runnable onAnswer) {
+        this(client, new Grant(resource, Token.of(1, serial), client.clientId(), TTL_MS, 0), messageLength, onAnswer);
+    }
+
+    /**
+     * Opens the resource of a grant.
+     *
+     * @param client connected
+     * @param grant under which nothing has been written
+     * @param messageLength bytes of each write, at least 16
+     * @param onAnswer called for each checked response
+     */
+    public WriteStream(
+            final FencegateClient client, final Grant grant, final int messageLength, final Runnable onAnswer) {
         if (messageLength < 2 * Long.BYTES) {
             throw new IllegalArgumentException("messages are too short to be unique: messageLength=" + messageLength);
         }
         this.client = client;
         this.onAnswer = onAnswer;
         payload = new UnsafeBuffer(BufferUtil.allocateDirectAligned(messageLength, BitUtil.CACHE_LINE_LENGTH));
-        writer = client.open(new Grant(resource, Token.of(1, serial), client.clientId(), TTL_MS, 0));
+        writer = client.open(grant);
     }
 
     /**

@@ -58,6 +58,11 @@ public final class FencegateServer implements AutoCloseable {
         return "aeron:udp?endpoint=" + udp.get(0) + "|control=" + udp.get(1);
     }
 
+    /** {@return whether the event loop spins on a core of its own} */
+    public boolean spins() {
+        return spins;
+    }
+
     /** The process. @return for its CPU time */
     public ProcessHandle handle() {
         return process.handle();

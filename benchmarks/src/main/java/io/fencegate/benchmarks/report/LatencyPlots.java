@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import javax.imageio.ImageIO;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
@@ -16,17 +17,14 @@ import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.style.Styler.LegendPosition;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/**
- * Distributions as lines: how long the slowest one in ten, in a hundred, in a thousand took. Both axes are logarithmic, so
- * that the tail, which is what hurts, has as much room as the rest.
- */
-final class PercentilePlot {
+/** Draws latencies as PNG files, with two logarithmic axes. */
+final class LatencyPlots {
     private static final int WIDTH = 1_000;
     private static final int HEIGHT = 600;
     private static final int TICKS_PER_HALF = 5;
     private static final double NANOS_PER_MICRO = 1_000.0;
 
-    private PercentilePlot() {}
+    private LatencyPlots() {}
 
     /**
      * Draws a chart, in place of an older one.
@@ -35,20 +33,8 @@ final class PercentilePlot {
      * @param title above it
      * @param lines distributions in nanoseconds by name
      */
-    static void draw(final Path file, final String title, final Map<String, Histogram> lines) {
-        System.setProperty("java.awt.headless", "true");
-        final XYChart chart = new XYChartBuilder()
-                .width(WIDTH)
-                .height(HEIGHT)
-                .title(title)
-                .xAxisTitle("one message in so many took at least this long")
-                .yAxisTitle("microseconds")
-                .build();
-        chart.getStyler().setXAxisLogarithmic(true);
-        chart.getStyler().setYAxisLogarithmic(true);
-        chart.getStyler().setXAxisDecimalPattern("#,###");
-        chart.getStyler().setChartBackgroundColor(Color.WHITE);
-        chart.getStyler().setLegendPosition(LegendPosition.OutsideE);
+    static void drawPercentiles(final Path file, final String title, final Map<String, Histogram> lines) {
+        final XYChart chart = chart(title, "one message in so many took at least this long");
         lines.forEach((name, histogram) -> {
             final List<Double> oneIn = new ArrayList<>();
             final List<Double> micros = new ArrayList<>();
@@ -64,6 +50,37 @@ final class PercentilePlot {
                 chart.addSeries(name, oneIn, micros).setMarker(SeriesMarkers.NONE);
             }
         });
+        save(chart, file);
+    }
+
+    /** Draws latency against load; each curve maps writes per second to nanoseconds. */
+    static void drawCurves(final Path file, final String title, final Map<String, SortedMap<Long, Long>> curves) {
+        final XYChart chart = chart(title, "offered writes per second");
+        curves.forEach((name, curve) -> chart.addSeries(
+                name,
+                List.copyOf(curve.keySet()),
+                curve.values().stream().map(nanos -> nanos / NANOS_PER_MICRO).toList()));
+        save(chart, file);
+    }
+
+    private static XYChart chart(final String title, final String xTitle) {
+        System.setProperty("java.awt.headless", "true");
+        final XYChart chart = new XYChartBuilder()
+                .width(WIDTH)
+                .height(HEIGHT)
+                .title(title)
+                .xAxisTitle(xTitle)
+                .yAxisTitle("microseconds")
+                .build();
+        chart.getStyler().setXAxisLogarithmic(true);
+        chart.getStyler().setYAxisLogarithmic(true);
+        chart.getStyler().setXAxisDecimalPattern("#,###");
+        chart.getStyler().setChartBackgroundColor(Color.WHITE);
+        chart.getStyler().setLegendPosition(LegendPosition.OutsideE);
+        return chart;
+    }
+
+    private static void save(final XYChart chart, final Path file) {
         if (chart.getSeriesCollection().isEmpty()) {
             return;
         }
