@@ -9,12 +9,12 @@ import io.fencegate.codecs.idle.ParkSignal;
  * <p>One thread at a time.
  */
 public final class DriverAccess implements AutoCloseable {
-private static final long SLEEP_MS = 10;
+    private static final long SLEEP_MS = 10;
 
     private final LocalDriver local;
     private final DoorbellRinger ringer;
-private final ParkSignal response = new ParkSignal();
-private boolean isArmed;
+    private final ParkSignal response = new ParkSignal();
+    private boolean isArmed;
 
     /** Connects to a driver that runs. @param aeronDirectory of the driver */
     public DriverAccess(final String aeronDirectory) {
@@ -88,7 +88,7 @@ private boolean isArmed;
     /** Sends and receives, if the driver is in this process. */
     public void poll() {
         if (local != null && !local.waiters().shouldSleep()) {
-local.poll();
+            local.poll();
         }
     }
 
@@ -97,7 +97,7 @@ local.poll();
     public void close() {
         if (local != null) {
             local.waiters().remove(response);
-local.tryFlush();
+            local.tryFlush();
             local.handBack();
         }
         ringer.ring();

@@ -30,7 +30,7 @@ public final class LocalDriver {
     private static final Map<Path, LocalDriver> RUNNING = new ConcurrentHashMap<>();
 
     private final SharedAgent agent = new SharedAgent();
-private final ResponseWaiters waiters = new ResponseWaiters();
+    private final ResponseWaiters waiters = new ResponseWaiters();
     private final List<DatagramChannel> sockets = new ArrayList<>();
     private final List<Doorbell> watchers = new ArrayList<>();
     private final AtomicBoolean wasPolled = new AtomicBoolean();
@@ -133,11 +133,11 @@ private final ResponseWaiters waiters = new ResponseWaiters();
     }
 
     /** {@return the client threads that wait for this driver's datagrams} */
-public ResponseWaiters waiters() {
-return waiters;
-}
+    public ResponseWaiters waiters() {
+        return waiters;
+    }
 
-/** Wakes the gateway that uses this driver. @return for use inside the driver's duty cycle only */
+    /** Wakes the gateway that uses this driver. @return for use inside the driver's duty cycle only */
     public DoorbellRinger gateway() {
         return gateway;
     }

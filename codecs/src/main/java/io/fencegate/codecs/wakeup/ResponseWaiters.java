@@ -1,9 +1,8 @@
 package io.fencegate.codecs.wakeup;
 
-import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import io.fencegate.codecs.idle.ParkSignal;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The client threads that wait for responses through one {@link LocalDriver}. While they are few, each polls the driver
@@ -56,6 +55,7 @@ public final class ResponseWaiters {
     }
 
     synchronized void remove(final ParkSignal signal) {
-        waiters = Arrays.stream(waiters).filter(waiter -> waiter.signal != signal).toArray(Waiter[]::new);
+        waiters =
+                Arrays.stream(waiters).filter(waiter -> waiter.signal != signal).toArray(Waiter[]::new);
     }
 }

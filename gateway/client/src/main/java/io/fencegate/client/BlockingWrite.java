@@ -1,6 +1,5 @@
 package io.fencegate.client;
 
-import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.RefusedException;
@@ -8,6 +7,7 @@ import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
 import java.util.Iterator;
 import java.util.Objects;
@@ -159,8 +159,8 @@ final class BlockingWrite {
             }
             if (!window.hasAnswer()) {
                 // Not beside an answer: it would be hidden by what a listener throws, and the record written again.
-final boolean hasSlept = workCount == 0 && driver != null && driver.trySleep();
-timer.idle(hasSlept ? 1 : workCount);
+                final boolean hasSlept = workCount == 0 && driver != null && driver.trySleep();
+                timer.idle(hasSlept ? 1 : workCount);
             }
         } catch (final RuntimeException | Error thrown) {
             takeBack();

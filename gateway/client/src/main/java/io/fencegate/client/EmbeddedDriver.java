@@ -1,7 +1,7 @@
 package io.fencegate.client;
 
-import io.aeron.driver.Configuration;
 import io.aeron.CommonContext;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.link.ClientDriverDirectories;
@@ -65,8 +65,10 @@ public final class EmbeddedDriver {
     public static MediaDriver launch(final MediaDriver.Context context) {
         JvmFlags.check();
         final LocalDriver local = new LocalDriver(context.aeronDirectoryName());
-        if (context.receiveChannelEndpointSupplier() == null && System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
-            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) -> new ResponseEndpoint(channel, dispatcher, status, concluded, local));
+        if (context.receiveChannelEndpointSupplier() == null
+                && System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
+            context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) ->
+                    new ResponseEndpoint(channel, dispatcher, status, concluded, local));
             local.waiters().enable();
         }
         return MediaDriver.launch(ClockStepGuard.install(context)

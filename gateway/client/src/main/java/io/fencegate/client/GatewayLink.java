@@ -1,6 +1,5 @@
 package io.fencegate.client;
 
-import io.fencegate.codecs.wakeup.DriverAccess;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.client.error.FencegateException;
@@ -24,6 +23,7 @@ import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterSessions;
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.core.grant.Verdict;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -146,7 +146,9 @@ final class GatewayLink implements SessionPort, AutoCloseable {
 
     /** The driver that may put a blocking write to sleep. Null if there is none, or the caller chose how to wait. */
     DriverAccess sleepingDriver() {
-        return session != null && config.idleStrategies() == ClientConfig.IDLE_STRATEGIES_DEFAULT ? session.watchedDriver() : null;
+        return session != null && config.idleStrategies() == ClientConfig.IDLE_STRATEGIES_DEFAULT
+                ? session.watchedDriver()
+                : null;
     }
 
     /** A duty cycle for one writer. */

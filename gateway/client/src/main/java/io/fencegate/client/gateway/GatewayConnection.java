@@ -36,7 +36,7 @@ public final class GatewayConnection implements AutoCloseable {
     private Subscription answers;
     private ExclusivePublication requests;
     private boolean hadImage;
-private boolean isWatched;
+    private boolean isWatched;
     private boolean isClosed;
 
     private GatewayConnection(

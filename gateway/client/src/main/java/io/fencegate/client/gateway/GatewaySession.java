@@ -1,12 +1,12 @@
 package io.fencegate.client.gateway;
 
-import io.fencegate.codecs.wakeup.DriverAccess;
 import io.aeron.Aeron;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.codecs.WireTemplates;
+import io.fencegate.codecs.wakeup.DriverAccess;
 import io.fencegate.codecs.wire.IdentifyEncoder;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayDeque;

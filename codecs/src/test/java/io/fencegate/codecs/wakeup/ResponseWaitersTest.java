@@ -1,0 +1,46 @@
+package io.fencegate.codecs.wakeup;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.codecs.idle.ParkSignal;
+import org.junit.jupiter.api.Test;
+
+/** Which client threads sleep, and which of them a datagram wakes. */
+class ResponseWaitersTest {
+    private final ResponseWaiters waiters = new ResponseWaiters();
+
+    @Test
+    void threadsSleepOnlyInACrowdThatTheDriverWillWake() {
+        final int cores = Runtime.getRuntime().availableProcessors();
+        waiters.countWaiting(cores + 1);
+        assertFalse(waiters.shouldSleep());
+
+        waiters.enable();
+        assertTrue(waiters.shouldSleep());
+
+        waiters.countWaiting(-cores);
+        assertFalse(waiters.shouldSleep(), "one thread always polls");
+    }
+
+    @Test
+    void aDatagramWakesOnlyTheThreadOfItsStream() {
+        final ParkSignal addressed = armed(7);
+        final ParkSignal other = armed(8);
+        final ParkSignal closed = armed(7);
+        waiters.remove(closed);
+
+        waiters.onData(7);
+
+        assertTrue(addressed.await(0));
+        assertFalse(other.await(0));
+        assertFalse(closed.await(0));
+    }
+
+    private ParkSignal armed(final int sessionId) {
+        final ParkSignal signal = new ParkSignal();
+        waiters.add(sessionId, signal);
+        signal.arm();
+        return signal;
+    }
+}
