@@ -100,6 +100,9 @@ public final class SegmentMaker {
             Background.rest();
 
             channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            // Chronicle extends the file by a hole. A folio that reached into it would need space when it is first
+            // written.
+            channel.truncate(length);
             channel.force(true);
             JournalDirectory.sync(queueDirectory);
             JournalDirectory.sync(queueDirectory.getParent());

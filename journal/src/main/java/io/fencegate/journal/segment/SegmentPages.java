@@ -81,7 +81,10 @@ final class SegmentPages {
         }
     }
 
+    /** Later accesses fail their bounds check, and nothing more is prepared. */
     void unmap() {
+        prepared = length;
+        buffer.wrap(0, 0);
         BufferUtil.free(mapping);
     }
 
