@@ -7,6 +7,7 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.server.Programs;
+import io.fencegate.benchmarks.report.Environment;
 import io.fencegate.benchmarks.report.ResultsFolder;
 import io.fencegate.benchmarks.rig.Effort;
 import io.fencegate.benchmarks.rig.Idling;
