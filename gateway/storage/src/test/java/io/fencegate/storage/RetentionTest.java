@@ -105,7 +105,7 @@ class RetentionTest implements RecoveryHandler {
     @Test
     void oneFlippedBitInWhatACheckpointOrRetentionWroteEndsNoGateway() throws Exception {
         final JournalConfig config =
-                new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(2 << 20, JournalConfig.RETAINED_NS_ALL);
+                new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(3 << 19, JournalConfig.RETAINED_NS_ALL);
         final JournalDirectory directory = new JournalDirectory(temporary);
         try (Journal journal = Journal.open(config, this)) {
             final CheckpointAgent agent =
