@@ -84,13 +84,11 @@ public final class Segment {
     }
 
     /**
-     * Appends a copy of a record.
+     * Appends a copy of a record. Encoding it at {@link #recordOffset()} saves that copy.
      *
      * @param record that fits
      * @return locator of the record
-     * @deprecated encode the record in {@link #mapped()} at {@link #recordOffset()}, and {@link #commit} it
      */
-    @Deprecated
     public long append(final PointerBytesStore record) {
         final int recordLength = (int) record.readRemaining();
         mapped.putBytes(

@@ -34,7 +34,7 @@ class SegmentTest {
     void preparingPagesKeepsTheRecordsAndEnds(final boolean isSynced) throws IOException {
         final Segment segment = make();
         segment.expectSyncs(isSynced);
-        final int document = (int) SegmentLocator.offset(appendAsReleased(segment));
+        final int document = (int) SegmentLocator.offset(append(segment));
 
         assertTrue(segment.preparePages());
         while (segment.preparePages()) {
@@ -57,15 +57,14 @@ class SegmentTest {
         segment.close(0);
 
         assertFalse(segment.preparePages());
-        assertThrows(IndexOutOfBoundsException.class, () -> appendAsReleased(segment));
+        assertThrows(IndexOutOfBoundsException.class, () -> append(segment));
     }
 
     private Segment make() throws IOException {
         return new SegmentMaker(new JournalDirectory(directory), 1, 1).make(1, LENGTH, false);
     }
 
-    @SuppressWarnings("deprecation")
-    private long appendAsReleased(final Segment segment) {
+    private long append(final Segment segment) {
         record.putStringWithoutLengthAscii(0, TEXT);
         final PointerBytesStore bytes = BytesStore.nativePointer();
         bytes.set(record.addressOffset(), record.capacity());
