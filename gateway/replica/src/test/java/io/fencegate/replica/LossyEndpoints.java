@@ -21,6 +21,12 @@ public final class LossyEndpoints implements ReceiveChannelEndpointSupplier, Sen
     private static final Set<Loss> LOSSES = ConcurrentHashMap.newKeySet();
     private static final Set<Path> MUTED = ConcurrentHashMap.newKeySet();
 
+    private static final Set<Publication> DROPPED = ConcurrentHashMap.newKeySet();
+    private static final Set<Publication> LOST = ConcurrentHashMap.newKeySet();
+
+    /** One sender of a stream. */
+    private record Publication(int streamId, int sessionId) {}
+
     /** One stream at one driver. */
     private record Loss(Path aeronDirectory, int streamId) {}
 
@@ -33,8 +39,15 @@ public final class LossyEndpoints implements ReceiveChannelEndpointSupplier, Sen
         MUTED.add(aeronDirectory.getFileName());
     }
 
+    /** Until {@link #unmute()}, goes on dropping the publications of a stream that have lost data, even after {@link #heal()}. */
+    static void keepDropping(final int streamId) {
+        DROPPED.stream().filter(publication -> publication.streamId == streamId).forEach(LOST::add);
+    }
+
     static void unmute() {
         MUTED.clear();
+        DROPPED.clear();
+        LOST.clear();
     }
 
     static void heal() {
@@ -57,9 +70,12 @@ public final class LossyEndpoints implements ReceiveChannelEndpointSupplier, Sen
                     final InetSocketAddress source,
                     final int transportIndex) {
                 final boolean isHeartbeat = length == DataHeaderFlyweight.HEADER_LENGTH;
-                return !isHeartbeat && LOSSES.contains(new Loss(driver, header.streamId()))
-                        ? 0
-                        : super.onDataPacket(header, buffer, length, source, transportIndex);
+                final Publication sender = new Publication(header.streamId(), header.sessionId());
+                if (!isHeartbeat && (LOSSES.contains(new Loss(driver, header.streamId())) || LOST.contains(sender))) {
+                    DROPPED.add(sender);
+                    return 0;
+                }
+                return super.onDataPacket(header, buffer, length, source, transportIndex);
             }
         };
     }

@@ -60,7 +60,11 @@ class LostCommitTest {
 
     @Test
     void aMemberThatAppliedTheEntryRestartsWhenItsLogIsTruncated() {
-        final int leader = loseACommit(member -> LossyEndpoints.mute(cluster.aeronDirectory(member)));
+        final int leader = loseACommit(member -> {
+            LossyEndpoints.mute(cluster.aeronDirectory(member));
+            // A retransmission may already be on its way to the follower.
+            LossyEndpoints.keepDropping(LOG_STREAM);
+        });
         LossyEndpoints.unmute();
         cluster.awaitNotice("member " + leader + " has applied log entries that the leader lacks");
         cluster.awaitNotice("member " + leader + " truncated its journal");
