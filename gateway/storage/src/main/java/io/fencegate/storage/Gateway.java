@@ -28,6 +28,9 @@ import org.agrona.concurrent.AgentRunner;
  * <p>Launch and close it on one thread. Any thread may call the getters.
  */
 public final class Gateway implements AutoCloseable {
+    private static final long SERVING_WAIT_NS = 1_000_000_000L;
+    private static final long SERVING_POLL_NS = 100_000L;
+
     private static final long DRAIN_TIMEOUT_NS = 5_000_000_000L;
     private static final long DRAIN_LOOK_NS = 1_000_000L;
 
@@ -156,6 +159,15 @@ public final class Gateway implements AutoCloseable {
                         limits.payloadLengthMax(),
                         config.scope()));
         eventLoop.onBackgroundWork();
+        awaitServing();
+    }
+
+    /** A duty cycle that began before the hand-over would still refuse a hello that is sent after the launch. */
+    private void awaitServing() {
+        final long deadlineNs = System.nanoTime() + SERVING_WAIT_NS;
+        while (!agents.line().isServing() && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(SERVING_POLL_NS);
+        }
     }
 
     private RecoveryReport reportRecovery() {

@@ -50,7 +50,7 @@ public final class EventLoopAgent implements Agent {
     private final DutyCycle duty;
     private volatile boolean isDraining;
     private volatile boolean isDrained;
-    private boolean isServing;
+    private volatile boolean isServing;
     private boolean hadWork;
     private long nowNs;
     private long epochOffsetNs;
@@ -132,6 +132,11 @@ public final class EventLoopAgent implements Agent {
     /** Whether every request that was read before {@link #drain()} is answered. Any thread. @return true from then on */
     public boolean isDrained() {
         return isDrained;
+    }
+
+    /** {@return whether requests are decided with what {@link #serve} handed over; any thread} */
+    public boolean isServing() {
+        return isServing;
     }
 
     /** The transports on which responses were due since the last call. @return bits {@link #IPC} and {@link #UDP} */
