@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.openhft.chronicle.bytes.PointerBytesStore;
+import net.openhft.chronicle.queue.ExcerptAppender;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -40,21 +41,21 @@ public final class Segment {
     private volatile long positionLast;
     private volatile Segment next;
 
-    /** Takes over a queue whose only document, the segment's header, ends at {@code headerEnd}. */
+    /** Maps the file of a queue whose only document is the segment's header. The caller then closes the queue. */
     Segment(
             final SegmentId id,
             final int salt,
+            final int length,
             final boolean isForFences,
             final FileChannel channel,
-            final SegmentPages pages,
-            final int headerEnd) {
+            final ExcerptAppender appender) {
         this.id = id;
         this.salt = salt;
+        this.length = length;
         this.channel = channel;
-        this.pages = pages;
+        end.set(BitUtil.align((int) appender.wire().bytes().writePosition(), Integer.BYTES));
+        pages = new SegmentPages(appender.currentFile().toPath(), length);
         mapped = pages.buffer();
-        length = mapped.capacity();
-        end.set(BitUtil.align(headerEnd, Integer.BYTES));
         writesEnd = isForFences ? 0 : length - length / FENCES_SHARE;
     }
 

@@ -95,18 +95,22 @@ public final class SegmentMaker {
             Files.createDirectories(queueDirectory);
             FileSpace.allocate(queueDirectory.resolve(METADATA_FILE), METADATA_LENGTH);
             FileSpace.allocate(queueDirectory.resolve(PREPARED_FILE), length);
-            final int salt = random.nextInt();
-            final int headerEnd = createQueue(queueDirectory, length, id, salt);
-            Background.rest();
+            try (SingleChronicleQueue queue = createQueue(queueDirectory, length);
+                    ExcerptAppender appender = queue.createAppender()) {
+                Background.rest();
+                final int salt = random.nextInt();
+                writeHeader(appender, id, salt);
+                Background.rest();
 
-            channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            // Chronicle extends the file by a hole. A folio that reached into it would need space when it is first
-            // written.
-            channel.truncate(length);
-            channel.force(true);
-            JournalDirectory.sync(queueDirectory);
-            JournalDirectory.sync(queueDirectory.getParent());
-            return new Segment(id, salt, isForFences, channel, new SegmentPages(file, length), headerEnd);
+                channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                // Chronicle extends the file by a hole. A folio that reached into it would need space when first
+                // written.
+                channel.truncate(length);
+                channel.force(true);
+                JournalDirectory.sync(queueDirectory);
+                JournalDirectory.sync(queueDirectory.getParent());
+                return new Segment(id, salt, length, isForFences, channel, appender);
+            }
         } catch (final IOException | RuntimeException e) {
             CloseHelper.quietClose(channel);
             directory.deleteSegment(generation, id.number());
@@ -114,21 +118,15 @@ public final class SegmentMaker {
         }
     }
 
-    /** Returns the offset after the segment's header. */
-    private static int createQueue(final Path queueDirectory, final int length, final SegmentId id, final int salt) {
-        try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(queueDirectory)
-                        .rollCycle(RollCycles.FAST_DAILY)
-                        .indexSpacing(INDEX_SPACING)
-                        .blockSize(length)
-                        .timeProvider(() -> QUEUE_TIME_MS)
-                        .timeoutMS(TIMEOUT_MS)
-                        .syncMode(SyncMode.NONE)
-                        .build();
-                ExcerptAppender appender = queue.createAppender()) {
-            Background.rest();
-            writeHeader(appender, id, salt);
-            return (int) appender.wire().bytes().writePosition();
-        }
+    private static SingleChronicleQueue createQueue(final Path queueDirectory, final int length) {
+        return SingleChronicleQueueBuilder.binary(queueDirectory)
+                .rollCycle(RollCycles.FAST_DAILY)
+                .indexSpacing(INDEX_SPACING)
+                .blockSize(length)
+                .timeProvider(() -> QUEUE_TIME_MS)
+                .timeoutMS(TIMEOUT_MS)
+                .syncMode(SyncMode.NONE)
+                .build();
     }
 
     /** The queue makes its file, with the index, for the first document: later ones find everything in its place. */

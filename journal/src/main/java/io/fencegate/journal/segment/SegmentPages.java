@@ -2,6 +2,7 @@ package io.fencegate.journal.segment;
 
 import io.fencegate.journal.disk.Background;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -33,9 +34,11 @@ final class SegmentPages {
     private boolean isSynced;
     private int prepared;
 
-    SegmentPages(final Path file, final int length) throws IOException {
+    SegmentPages(final Path file, final int length) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, length);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("segment cannot be mapped: file=" + file, e);
         }
         this.buffer = new UnsafeBuffer(mapping);
         this.length = length;
