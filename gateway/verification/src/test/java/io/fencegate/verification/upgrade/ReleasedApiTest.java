@@ -19,27 +19,29 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Programs that were written and compiled against the released classes still compile and link. */
 class ReleasedApiTest {
-    private static final File RELEASED = new File("released/api.jar");
-
     @TempDir
     private Path directory;
 
-    @Test
-    void onlyAClassThatIsLeftOutOnPurposeIsIncompatible() throws IOException {
-        final String leftOut = "io.fencegate.client.error.WaitCancelledException";
+    @ParameterizedTest
+    @CsvSource({
+        "released/api.jar, io.fencegate.client.error.WaitCancelledException",
+        "released/ba6cda11/api.jar, io.fencegate.core.grant.Token"
+    })
+    void onlyAClassThatIsLeftOutOnPurposeIsIncompatible(final File released, final String leftOut) throws IOException {
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getClassPathEntries()
                 .addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
 
         final List<JApiClass> broken = new JarArchiveComparator(options)
                         .compare(
-                                new JApiCmpArchive(RELEASED, "released"),
-                                new JApiCmpArchive(current(leftOut), "current"))
+                                new JApiCmpArchive(released, "released"),
+                                new JApiCmpArchive(current(released, leftOut), "current"))
                         .stream()
                         .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
                         .toList();
@@ -51,9 +53,9 @@ class ReleasedApiTest {
     }
 
     /** Today's version of each released class, whichever module it is in. */
-    private File current(final String leftOut) throws IOException {
+    private File current(final File api, final String leftOut) throws IOException {
         final Path jar = directory.resolve("current.jar");
-        try (JarFile released = new JarFile(RELEASED);
+        try (JarFile released = new JarFile(api);
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             for (final JarEntry entry : Collections.list(released.entries())) {
                 try (InputStream in = getClass().getResourceAsStream("/" + entry.getName())) {
