@@ -1,15 +1,14 @@
 package io.fencegate.journal;
 
+import io.fencegate.journal.backup.BackupFiles;
 import io.fencegate.journal.backup.Backups;
 import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.backup.LiveCopy;
 import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.disk.JournalDirectory;
-import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
-import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -20,9 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 
 /**
@@ -31,7 +28,6 @@ import org.agrona.IoUtil;
  */
 public final class JournalBackup {
     private static final int ATTEMPTS = 5;
-    private static final int POLL_LIMIT = 4096;
     private static final int MIB_SHIFT = 20;
 
     private final Path source;
@@ -39,11 +35,7 @@ public final class JournalBackup {
     private final Consumer<String> progress;
     private final FileCopy copier;
     private long previousPosition;
-    private long position;
-    private long generation;
-    private long locator;
-    private int length;
-    private long timestampNs;
+    private long journalId;
 
     /**
      * A whole backup.
@@ -100,7 +92,6 @@ public final class JournalBackup {
     }
 
     private Result run() throws IOException {
-        final long journalId;
         try (JournalReader reader = JournalReader.open(source)) {
             journalId = reader.journalId();
         }
@@ -123,14 +114,14 @@ public final class JournalBackup {
                 throw new UnusableDirectoryException("another backup is being written to the target", backups.root());
             }
             try {
-                return attempts(previousOf(journalId));
+                return attempts(findPrevious());
             } finally {
                 IoUtil.delete(backups.incomplete().toFile(), true);
             }
         }
     }
 
-    private Optional<Path> previousOf(final long journalId) throws IOException {
+    private Optional<Path> findPrevious() throws IOException {
         final Optional<Path> newest = backups.newest();
         try {
             if (newest.isPresent() && Manifest.read(newest.get()).journalId() != journalId) {
@@ -175,11 +166,13 @@ public final class JournalBackup {
         IoUtil.delete(staging.toFile(), false);
         new JournalDirectory(journal).make();
         JournalRole.BACKUP.store(journal);
-        final LiveCopy copy = new LiveCopy(source, journal, copier);
+        final BackupFiles files = new BackupFiles(journal, copier);
         if (previous.isPresent()) {
-            copy.reuse(Backups.journalOf(previous.get()), Manifest.read(previous.get()));
+            files.reuse(Backups.journalOf(previous.get()), Manifest.read(previous.get()));
         }
-        final Manifest manifest = copy.run(this::findEnd);
+        final LiveCopy.End end = new LiveCopy(source, files).run(new JournalEnd(source));
+        copyPartition(files);
+        final Manifest manifest = new Manifest(journalId, end.position(), files.files());
         requireNotBehind(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
         verify(journal, manifest.position(), source);
@@ -204,36 +197,12 @@ public final class JournalBackup {
         }
     }
 
-    /** Stops at the end, or at a record of the next second, in case the gateway writes faster than this reads. */
-    private LiveCopy.End findEnd() {
-        final long laterNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.SECONDS.toNanos(1);
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-        try (JournalReader head = JournalReader.open(source);
-                JournalReader tail = Replay.of(source)
-                        .positions(head.syncedPosition(), Long.MAX_VALUE)
-                        .nameless()
-                        .open()) {
-            position = 0;
-            int polled;
-            do {
-                polled = tail.poll(this::onRecord, POLL_LIMIT);
-            } while (polled == POLL_LIMIT
-                    && (timestampNs < laterNs || System.nanoTime() - deadlineNs < 0 || position == 0));
-            if (position == 0) {
-                throw new JournalCorruptException(
-                        source.toString(), head.syncedPosition(), "the last synced record is missing");
-            }
-            final long end =
-                    BitUtil.align(SegmentLocator.offset(locator) + Integer.BYTES + length, (long) Integer.BYTES);
-            return new LiveCopy.End(tail.journalId(), position, generation, SegmentLocator.segment(locator), end);
+    /** A member keeps this file beside its journal. */
+    private void copyPartition(final BackupFiles files) throws IOException {
+        final Path own = source.resolve("partition");
+        final Path file = Files.exists(own) ? own : source.toAbsolutePath().resolveSibling("partition");
+        if (Files.isRegularFile(file)) {
+            files.add(file);
         }
-    }
-
-    private void onRecord(final RecordView record) {
-        position = record.position();
-        generation = record.generation();
-        locator = record.locator();
-        length = record.encoded().capacity();
-        timestampNs = record.timestampNs();
     }
 }

@@ -1,10 +1,13 @@
 package io.fencegate.journal;
 
+import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.queue.QueueRecordSource;
 import io.fencegate.journal.recovery.Cut;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceLogAudit;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.journal.recovery.JournalRecovery;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies a whole journal. It checks record and payload checksums, the checksum chain, contiguous positions, and
  * agreement with the fence log. It also checks that each resource's tokens never decrease (S3) and that each token's
- * accepted sequences count up from 1 (S4).
+ * accepted sequences count up from 1 (S4). For a backup, it also runs the recovery that a restore would run.
  *
  * <p>Verification runs on the calling thread, takes no lock and changes no files.
  */
@@ -94,6 +97,9 @@ public final class JournalVerifier implements AutoCloseable {
             lastRecords.verify(ledger, reader.positionFirst());
             cut = reader.cut();
             violation = cut == null || reader.isCopy() ? null : violationOf(cut);
+            if (violation == null && needsRecoveryCheck()) {
+                checkRecovery();
+            }
         } catch (final JournalCorruptException e) {
             violation = e;
         }
@@ -110,6 +116,24 @@ public final class JournalVerifier implements AutoCloseable {
                 refusalsOmitted,
                 reader.isCopy() ? cut : null,
                 violation);
+    }
+
+    /** Only a copy can have a checkpoint from before its history, and the replay cannot vouch for that one. */
+    private boolean needsRecoveryCheck() {
+        return reader.fenceLog().checkpoint().position() < reader.positionFirst() - 1
+                || JournalRole.of(reader.directory().root()).equals(JournalRole.BACKUP);
+    }
+
+    /** Recovers in memory, as a gateway's start does: from the checkpoint, not from the start of history. */
+    private void checkRecovery() {
+        try (FenceLogFiles files = FenceLogFiles.open(reader.directory());
+                QueueRecordSource records = new QueueRecordSource(reader.directory(), files.journalId(), false);
+                FenceLedger recovered = new FenceLedger(new SecureRandom().nextLong())) {
+            JournalRecovery.recover(files, records, files.journalId(), files.syncedPosition(), recovered);
+        } catch (final JournalCorruptException e) {
+            throw new JournalCorruptException(
+                    e.file(), e.position(), "no gateway can start from this copy's checkpoint: " + e.reason());
+        }
     }
 
     private JournalCorruptException violationOf(final Cut cut) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.journal.backup.LiveCopy;
 import io.fencegate.journal.backup.UnusableDirectoryException;
+import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
@@ -104,6 +106,65 @@ class JournalBackupTest {
     }
 
     @Test
+    void aBackupRestoresWhenCheckpointAndRetentionFallBetweenItsSteps() throws IOException {
+        write(11, 60);
+        final AtomicBoolean hasRetained = new AtomicBoolean();
+        final JournalBackup.Result result = JournalBackup.run(source, backups, step -> {
+            if (!hasRetained.getAndSet(true)) {
+                retainNothing();
+            }
+        });
+        assertEquals(62, result.position());
+        restore(HIGH);
+    }
+
+    @Test
+    void aBackupFinishesThoughRetentionAndRestartsOvertakeEveryStep() throws IOException {
+        for (int segment = 0; segment < LiveCopy.OPEN_SEGMENTS_MAX + 2; segment++) {
+            write(100 + segment, 1);
+        }
+        final AtomicLong token = new AtomicLong(200);
+        final JournalBackup.Result result = JournalBackup.run(source, backups, step -> {
+            // Not while the segments that were open from the start are copied, which only takes longer.
+            if (token.get() == 200 || Files.notExists(backups.resolve("incomplete/" + FIRST_SEGMENT))) {
+                write(token.incrementAndGet(), 1);
+                retainNothing();
+            }
+        });
+        assertTrue(result.position() > 3 * (LiveCopy.OPEN_SEGMENTS_MAX + 2), result.toString());
+        assertFalse(Files.exists(result.directory().resolve(FIRST_SEGMENT)));
+        restore(HIGH);
+    }
+
+    @Test
+    void aJournalWhoseHistoryStartsAfterItsLastRecordIsBackedUp() throws IOException {
+        write(11, 60);
+        JournalRig.open(source).close();
+        assertEquals(64, retainNothing());
+
+        assertEquals(63, JournalBackup.run(source, backups, QUIET).position());
+        restore(HIGH);
+    }
+
+    @Test
+    void aBackupWhoseCheckpointIsBeforeItsHistoryDoesNotVerify() throws IOException {
+        write(11, 1);
+        write(12, 60);
+        final Path checkpoint = new JournalDirectory(source).checkpoint(2);
+        final byte[] earlier = Files.readAllBytes(checkpoint);
+        retainNothing();
+        final Path journal =
+                JournalBackup.run(source, backups, QUIET).directory().resolve("journal");
+        Files.write(journal.resolve(checkpoint.getFileName()), earlier);
+
+        for (final JournalReport report :
+                List.of(JournalVerifier.verify(journal), JournalVerifier.verifyCopy(journal))) {
+            assertFalse(report.isIntact());
+            assertTrue(report.violation().reason().startsWith("no gateway can start"), report.toString());
+        }
+    }
+
+    @Test
     void aBrokenBackupRestoresNothingAndIsNotReused() throws IOException {
         write(11, 30);
         final Path backup = JournalBackup.run(source, backups, QUIET).directory();
@@ -192,6 +253,11 @@ class JournalBackupTest {
             }
             journal.sync();
         }
+    }
+
+    private long retainNothing() {
+        JournalCheckpoint.write(source, 0);
+        return new JournalRetention(source).keepFrom(Long.MAX_VALUE).positionFirst();
     }
 
     private void restore(final Floor floor) throws IOException {

@@ -1,20 +1,21 @@
 package io.fencegate.journal.backup;
 
-import io.fencegate.journal.backup.Manifest.Content;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,111 +24,271 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Internal: copies a journal that is being written, as a power loss could have left it. The order matters:
  *
  * <ol>
- *   <li>The checkpoint and the fence log's synced positions are fixed first, so they are not after the last record.
+ *   <li>The segments are listed and opened first, so retention cannot take them away.
+ *   <li>Then the start of history is fixed, and then the checkpoint, which is therefore not before it.
+ *   <li>Then the fence log's synced positions are fixed, so they are not after the last record.
  *   <li>Then the last record is chosen, and nothing after it is copied, so the records have no holes.
  *   <li>Then the fence log's entries are read, so they include the fence of every record.
  * </ol>
  *
- * <p>A checkpoint, retention or restart in between can spoil the copy, so the caller verifies it. Used once.
+ * <p>If retention removes a segment that was not open yet, or the gateway restarts, these steps are repeated. Complete
+ * segments are copied only once, so a later round has only the newest ones left. A truncation in between can still spoil
+ * the copy, so the caller verifies it. Used once.
  */
 public final class LiveCopy {
+    /** The most segments that are held open at once. Each takes two file descriptors. */
+    public static final int OPEN_SEGMENTS_MAX = 32;
+
+    private static final int ROUNDS_MAX = 100;
     private static final int FENCE_LOG_HEAD_LENGTH = 4096;
     private static final int SCAN_LENGTH = 1 << 16;
 
-    private final Map<String, Content> files = new LinkedHashMap<>();
-    private final List<Opened> opened = new ArrayList<>();
+    private final Map<Segment, List<String>> complete = new HashMap<>();
+    private final Map<Segment, List<SourceFile>> openSegments = new HashMap<>();
+    private final List<SourceFile> openState = new ArrayList<>();
+    private final List<String> copiedForRound = new ArrayList<>();
     private final JournalDirectory source;
-    private final Path target;
-    private final FileCopy copier;
-    private Path previous;
-    private Map<String, Content> reusable = Map.of();
+    private final Target target;
 
     /**
      * Where the copy ends.
      *
-     * @param journalId of the journal
      * @param position of the last record
      * @param generation of that record
      * @param segment of that record
      * @param offset after that record, in the segment's file
      */
-    public record End(long journalId, long position, long generation, int segment, long offset) {}
+    public record End(long position, long generation, int segment, long offset) {}
 
-    private record Opened(Path path, FileChannel channel, byte[] head) {}
+    /**
+     * An open file of the journal.
+     *
+     * @param name its path within the journal
+     * @param channel to read it from, also if it has been removed
+     * @param head replaces the file's first bytes, which may have changed since
+     */
+    public record SourceFile(String name, FileChannel channel, byte[] head) {}
+
+    /** Finds the journal's current end. */
+    @FunctionalInterface
+    public interface EndFinder {
+        /**
+         * Finds the last record.
+         *
+         * @return where it ends, or null if retention has overtaken the search
+         * @throws IOException if reading fails
+         */
+        End find() throws IOException;
+    }
+
+    /** Receives the files. */
+    public interface Target {
+        /**
+         * Copies a file.
+         *
+         * @param file to copy
+         * @param end the offset from which its bytes must not be copied, or {@link Long#MAX_VALUE} for a complete file
+         * @throws IOException if reading or writing fails
+         */
+        void copy(SourceFile file, long end) throws IOException;
+
+        /**
+         * Discards a file that an earlier round copied. A file of that name may be copied again.
+         *
+         * @param name its path within the journal
+         * @throws IOException if that fails
+         */
+        void discard(String name) throws IOException;
+    }
+
+    private record Segment(long generation, int number) implements Comparable<Segment> {
+        private static final Comparator<Segment> ORDER =
+                Comparator.comparingLong(Segment::generation).thenComparingInt(Segment::number);
+
+        @Override
+        public int compareTo(final Segment other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     /**
      * Copies nothing yet.
      *
      * @param source the journal
-     * @param target an empty directory
-     * @param copier for the files
+     * @param target receives its files
      */
-    public LiveCopy(final Path source, final Path target, final FileCopy copier) {
+    public LiveCopy(final Path source, final Target target) {
         this.source = new JournalDirectory(source);
         this.target = target;
-        this.copier = copier;
     }
 
     /**
-     * Takes the segments that were complete from an earlier backup of the same journal, as hard links.
+     * Copies the checkpoint, the fence log, the start of history and the segments.
      *
-     * @param journal the directory of that backup's journal
-     * @param manifest of that backup
+     * @param endFinder called once in each round
+     * @return where the copy ends
+     * @throws IOException if reading or writing fails
      */
-    public void reuse(final Path journal, final Manifest manifest) {
-        previous = journal;
-        reusable = new LinkedHashMap<>(manifest.files());
-        reusable.keySet().stream()
-                .filter(path -> path.endsWith(JournalDirectory.QUEUE_FILE))
-                .reduce((earlier, later) -> later)
-                .ifPresent(reusable::remove);
-    }
-
-    /**
-     * Copies the journal.
-     *
-     * @param findEnd reads the journal to its current end
-     * @return the list of the copied files
-     * @throws IOException if reading or writing fails, or a file was removed meanwhile
-     */
-    public Manifest run(final Supplier<End> findEnd) throws IOException {
-        try {
-            final long checkpoint = source.checkpointLast();
-            open(source.checkpoint(checkpoint), 0);
-            for (final long number : source.fenceLogs()) {
-                if (number >= checkpoint) {
-                    open(source.fenceLog(number), FENCE_LOG_HEAD_LENGTH);
+    public End run(final EndFinder endFinder) throws IOException {
+        for (int round = 0; round < ROUNDS_MAX; round++) {
+            try {
+                final End end = tryRound(endFinder);
+                if (end != null) {
+                    return end;
                 }
+            } finally {
+                openSegments.values().forEach(LiveCopy::close);
+                openSegments.clear();
+                close(openState);
+                openState.clear();
             }
-            final End end = findEnd.get();
-            copyOpened();
-            final List<Long> trimmed = source.trimmed();
-            if (!trimmed.isEmpty()) {
-                copyWhole(source.trimmed(trimmed.get(trimmed.size() - 1)));
+            discard(copiedForRound);
+            copiedForRound.clear();
+        }
+        throw new IOException("the journal's files were removed faster than they could be copied, " + ROUNDS_MAX
+                + " times; let retention keep more history");
+    }
+
+    /** Returns null if the round has to be repeated. */
+    private End tryRound(final EndFinder endFinder) throws IOException {
+        final long generationLast = source.generationLast();
+        final SortedSet<Segment> segments = listSegments();
+        discardRemoved(segments);
+        openAhead(segments);
+        final List<Long> trimmed = source.trimmed();
+        final End end = tryOpenState(trimmed) ? endFinder.find() : null;
+        if (end == null || end.generation > generationLast) {
+            return null;
+        }
+        final Segment last = new Segment(end.generation, end.segment);
+        final SortedSet<Segment> wanted = upTo(last, segments);
+        openAhead(wanted);
+        copyState();
+        boolean isWhole = true;
+        for (final Segment segment : wanted) {
+            if (!complete.containsKey(segment)
+                    && !tryCopy(segment, segment.equals(last) ? end.offset : Long.MAX_VALUE)) {
+                // Retention moves the start of history first. Otherwise this segment is not needed, or is lost.
+                isWhole &= trimmed.equals(source.trimmed());
             }
-            copySegments(end);
-            copyPartition();
-            return new Manifest(end.journalId, end.position, files);
-        } finally {
-            opened.forEach(file -> CloseHelper.quietClose(file.channel));
+        }
+        return isWhole ? end : null;
+    }
+
+    private SortedSet<Segment> listSegments() {
+        final SortedSet<Segment> segments = new TreeSet<>();
+        for (final long generation : source.generations()) {
+            source.segments(generation).forEach(number -> segments.add(new Segment(generation, number)));
+        }
+        return segments;
+    }
+
+    /** Adds the segments that were begun after the listing, whether or not they still exist. */
+    private static SortedSet<Segment> upTo(final Segment last, final SortedSet<Segment> listed) {
+        final SortedSet<Segment> wanted = new TreeSet<>(listed.headSet(last));
+        Segment segment = last;
+        while (segment.number > 0 && wanted.add(segment) && !listed.contains(segment)) {
+            segment = new Segment(last.generation, segment.number - 1);
+        }
+        return wanted;
+    }
+
+    private void discardRemoved(final SortedSet<Segment> listed) throws IOException {
+        for (final Segment segment : List.copyOf(complete.keySet())) {
+            if (!listed.contains(segment)) {
+                discard(complete.remove(segment));
+            }
         }
     }
 
-    private void open(final Path path, final int headLength) throws IOException {
-        final Opened file = new Opened(path, FileChannel.open(path, StandardOpenOption.READ), new byte[headLength]);
-        opened.add(file);
+    private void discard(final List<String> names) throws IOException {
+        for (final String name : names) {
+            target.discard(name);
+        }
+    }
+
+    /** The oldest segments are the ones that retention removes next. */
+    private void openAhead(final SortedSet<Segment> segments) throws IOException {
+        for (final Segment segment : segments) {
+            if (openSegments.size() < OPEN_SEGMENTS_MAX && !complete.containsKey(segment)) {
+                tryOpen(segment);
+            }
+        }
+    }
+
+    private boolean tryOpen(final Segment segment) throws IOException {
+        if (openSegments.containsKey(segment)) {
+            return true;
+        }
+        final List<SourceFile> files = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(source.segment(segment.generation, segment.number))) {
+            for (final Path file : entries.sorted().toList()) {
+                open(file, 0, files);
+            }
+            if (files.stream().anyMatch(file -> file.name.endsWith(JournalDirectory.QUEUE_FILE))) {
+                openSegments.put(segment, files);
+            }
+            return openSegments.containsKey(segment);
+        } catch (final NoSuchFileException removed) {
+            return false;
+        } finally {
+            if (!openSegments.containsKey(segment)) {
+                close(files);
+            }
+        }
+    }
+
+    private boolean tryOpenState(final List<Long> trimmed) throws IOException {
+        try {
+            if (!trimmed.isEmpty()) {
+                open(source.trimmed(trimmed.get(trimmed.size() - 1)), 0, openState);
+            }
+            final long checkpoint = source.checkpointLast();
+            open(source.checkpoint(checkpoint), 0, openState);
+            final long fenceLogLast = source.fenceLogs().stream().reduce(checkpoint, Math::max);
+            for (long number = checkpoint; number <= fenceLogLast; number++) {
+                open(source.fenceLog(number), FENCE_LOG_HEAD_LENGTH, openState);
+            }
+            return true;
+        } catch (final NoSuchFileException replaced) {
+            return false;
+        }
+    }
+
+    private void open(final Path path, final int headLength, final List<SourceFile> files) throws IOException {
+        final SourceFile file = new SourceFile(
+                source.root().relativize(path).toString(),
+                FileChannel.open(path, StandardOpenOption.READ),
+                new byte[headLength]);
+        files.add(file);
         FileBytes.fill(ByteBuffer.wrap(file.head), file.channel, 0);
     }
 
     /** Everything before a written byte is written too, so later files are measured first, and each before it is read. */
-    private void copyOpened() throws IOException {
-        for (int i = opened.size() - 1; i >= 0; i--) {
-            final Opened file = opened.get(i);
-            files.put(
-                    nameOf(file.path),
-                    copier.copy(
-                            file.channel, file.head, writtenLength(file.channel), target.resolve(nameOf(file.path))));
+    private void copyState() throws IOException {
+        for (int i = openState.size() - 1; i >= 0; i--) {
+            final SourceFile file = openState.get(i);
+            target.copy(file, writtenLength(file.channel));
+            copiedForRound.add(file.name);
         }
+    }
+
+    private boolean tryCopy(final Segment segment, final long end) throws IOException {
+        if (!tryOpen(segment)) {
+            return false;
+        }
+        final List<SourceFile> files = openSegments.get(segment);
+        for (final SourceFile file : files) {
+            target.copy(file, file.name.endsWith(JournalDirectory.QUEUE_FILE) ? end : Long.MAX_VALUE);
+        }
+        close(openSegments.remove(segment));
+        final List<String> names = files.stream().map(SourceFile::name).toList();
+        if (end == Long.MAX_VALUE) {
+            complete.put(segment, names);
+        } else {
+            copiedForRound.addAll(names);
+        }
+        return true;
     }
 
     private static long writtenLength(final FileChannel channel) throws IOException {
@@ -143,65 +304,7 @@ public final class LiveCopy {
         return 0;
     }
 
-    private void copySegments(final End end) throws IOException {
-        for (final long generation : source.generations()) {
-            for (final int segment : source.segments(generation)) {
-                if (generation < end.generation || generation == end.generation && segment <= end.segment) {
-                    final boolean isLast = generation == end.generation && segment == end.segment;
-                    copySegment(source.segment(generation, segment), isLast ? end.offset : Long.MAX_VALUE);
-                }
-            }
-        }
-    }
-
-    private void copySegment(final Path directory, final long end) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            for (final Path file : entries.sorted().toList()) {
-                if (end != Long.MAX_VALUE && file.endsWith(JournalDirectory.QUEUE_FILE)) {
-                    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                        files.put(nameOf(file), copier.copy(channel, new byte[0], end, target.resolve(nameOf(file))));
-                    }
-                } else if (!tryLink(file)) {
-                    copyWhole(file);
-                }
-            }
-        }
-    }
-
-    private boolean tryLink(final Path file) throws IOException {
-        final String name = nameOf(file);
-        final Content known = reusable.get(name);
-        if (known == null
-                || known.length() != Files.size(file)
-                || Files.notExists(previous.resolve(name))
-                || !known.equals(copier.checksum(previous.resolve(name)))) {
-            return false;
-        }
-        Files.createDirectories(target.resolve(name).getParent());
-        try {
-            Files.createLink(target.resolve(name), previous.resolve(name));
-        } catch (final FileSystemException | UnsupportedOperationException noLinks) {
-            return false;
-        }
-        files.put(name, known);
-        return true;
-    }
-
-    /** A member keeps this file beside its journal. */
-    private void copyPartition() throws IOException {
-        final Path own = source.root().resolve("partition");
-        final Path file =
-                Files.exists(own) ? own : source.root().toAbsolutePath().resolveSibling("partition");
-        if (Files.isRegularFile(file)) {
-            files.put("partition", copier.copy(file, target.resolve("partition")));
-        }
-    }
-
-    private void copyWhole(final Path file) throws IOException {
-        files.put(nameOf(file), copier.copy(file, target.resolve(nameOf(file))));
-    }
-
-    private String nameOf(final Path file) {
-        return source.root().relativize(file).toString();
+    private static void close(final List<SourceFile> files) {
+        files.forEach(file -> CloseHelper.quietClose(file.channel));
     }
 }

@@ -181,7 +181,7 @@ public final class JournalSeeding implements AutoCloseable {
             peer.connect(peers.addresses().get(member), peers.clusterId());
             new JournalDirectory(files.copy()).make();
             peer.copyTo(files.copy());
-            final JournalReport copy = JournalVerifier.verifyCopy(files.copy());
+            final JournalReport copy = JournalVerifier.verify(files.copy());
             if (copy.violation() != null) {
                 throw copy.violation();
             }

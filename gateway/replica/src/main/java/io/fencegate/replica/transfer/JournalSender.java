@@ -1,27 +1,27 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.journal.backup.LiveCopy;
+import io.fencegate.journal.backup.LiveCopy.SourceFile;
+import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.queue.SegmentLocator;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 
-/**
- * Sends a consistent copy of a journal that is being written: first the checkpoint and fence log, and then the segments
- * up to a record that is at least as new as anything those files refer to. If a checkpoint or retention removes a file
- * meanwhile, the copy fails, and the next attempt reuses what has arrived.
- */
-final class JournalSender {
+/** Sends a {@link LiveCopy} of a journal that is being written, beside checkpoints and retention. */
+final class JournalSender implements LiveCopy.Target {
     private static final int DOCUMENT_LENGTH_MASK = 0x3FFF_FFFF;
 
-    private final byte[] chunk = new byte[Transfer.CHUNK_LENGTH];
+    private final ByteBuffer chunk = ByteBuffer.allocate(Transfer.CHUNK_LENGTH);
     private final JournalDirectory journal;
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -33,69 +33,81 @@ final class JournalSender {
     }
 
     void send(final Donor donor) throws IOException {
-        sendFilesIn(journal.root());
-        final long locator = donor.lastLocator();
-        final int lastSegment = SegmentLocator.segment(locator);
-        for (final long generation : journal.generations()) {
-            for (final int segment : journal.segments(generation)) {
-                if (generation < donor.generation() || segment < lastSegment) {
-                    sendFilesIn(journal.segment(generation, segment));
-                }
+        new LiveCopy(journal.root(), this).run(() -> endOf(donor));
+        final Path origin = journal.writerOrigin();
+        if (Files.exists(origin)) {
+            try (FileChannel channel = FileChannel.open(origin)) {
+                copy(new SourceFile(origin.getFileName().toString(), channel, new byte[0]), Long.MAX_VALUE);
             }
         }
-        final Path last = journal.segmentFile(donor.generation(), lastSegment);
-        sendFile(last.resolveSibling("metadata.cq4t"), Long.MAX_VALUE);
-        sendFile(last, endOfDocument(last, SegmentLocator.offset(locator)));
         out.writeUTF("");
         out.flush();
     }
 
-    private void sendFilesIn(final Path directory) throws IOException {
-        final List<Path> files;
-        try (Stream<Path> listed = Files.list(directory)) {
-            files = listed.sorted().toList();
-        }
-        for (final Path file : files) {
-            sendFile(file, Long.MAX_VALUE);
-        }
-    }
-
-    private void sendFile(final Path file, final long lengthMax) throws IOException {
-        final String name = journal.root().relativize(file).toString();
-        if (!Transfer.FILE_NAME.matcher(name).matches()) {
+    @Override
+    public void copy(final SourceFile file, final long end) throws IOException {
+        if (!Transfer.FILE_NAME.matcher(file.name()).matches()) {
             return;
         }
-        final long length = Math.min(Files.size(file), lengthMax);
-        out.writeUTF(name);
+        final boolean isSegment = file.name().endsWith(JournalDirectory.QUEUE_FILE);
+        final long length = Math.min(file.channel().size(), isSegment ? end : Long.MAX_VALUE);
+        out.writeUTF(file.name());
         out.writeLong(length);
         out.flush();
         final long checksum = in.readLong();
-        final boolean isNeeded = checksum == Transfer.NO_FILE || checksum != Transfer.checksum(file, length);
+        final boolean isNeeded = checksum == Transfer.NO_FILE || checksum != checksum(file, length);
         out.writeBoolean(isNeeded);
         if (isNeeded) {
             sendChunks(file, length);
         }
     }
 
-    /** A segment may get shorter meanwhile, when its unused space is released. */
-    private void sendChunks(final Path file, final long length) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file)) {
-            long left = length;
-            int count;
-            do {
-                count = bytes.readNBytes(chunk, 0, (int) Math.min(left, chunk.length));
-                out.writeInt(count);
-                out.write(chunk, 0, count);
-                left -= count;
-            } while (count > 0);
-        }
+    @Override
+    public void discard(final String name) {
+        // The receiver keeps it. Readers ignore superseded files, and its next checkpoint or retention removes them.
     }
 
-    private static long endOfDocument(final Path segment, final long offset) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "r")) {
-            file.seek(offset);
-            final int length = Integer.reverseBytes(file.readInt()) & DOCUMENT_LENGTH_MASK;
-            return offset + Integer.BYTES + BitUtil.align(length, Integer.BYTES);
+    private void sendChunks(final SourceFile file, final long length) throws IOException {
+        long offset = 0;
+        int count;
+        do {
+            count = readChunk(file, offset, length);
+            out.writeInt(count);
+            out.write(chunk.array(), 0, count);
+            offset += count;
+        } while (count > 0);
+    }
+
+    private long checksum(final SourceFile file, final long length) throws IOException {
+        final CRC32C crc = new CRC32C();
+        int count;
+        for (long offset = 0; (count = readChunk(file, offset, length)) > 0; offset += count) {
+            crc.update(chunk.array(), 0, count);
+        }
+        return crc.getValue();
+    }
+
+    /** A segment may get shorter meanwhile, when its unused space is released. */
+    private int readChunk(final SourceFile file, final long offset, final long length) throws IOException {
+        chunk.clear().limit((int) Math.min(length - offset, chunk.capacity()));
+        final int count = FileBytes.fill(chunk, file.channel(), offset);
+        if (offset == 0) {
+            chunk.clear().put(file.head());
+        }
+        return count;
+    }
+
+    private LiveCopy.End endOf(final Donor donor) throws IOException {
+        final long locator = donor.lastLocator();
+        final int segment = SegmentLocator.segment(locator);
+        final long offset = SegmentLocator.offset(locator);
+        try (FileChannel file = FileChannel.open(journal.segmentFile(donor.generation(), segment))) {
+            final ByteBuffer header = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+            FileBytes.fill(header, file, offset);
+            final int length = BitUtil.align(header.getInt(0) & DOCUMENT_LENGTH_MASK, Integer.BYTES);
+            return new LiveCopy.End(donor.position(), donor.generation(), segment, offset + Integer.BYTES + length);
+        } catch (final NoSuchFileException removed) {
+            return null;
         }
     }
 }

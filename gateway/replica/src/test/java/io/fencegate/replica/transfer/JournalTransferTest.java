@@ -1,0 +1,94 @@
+package io.fencegate.replica.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalCheckpoint;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.journal.JournalReport;
+import io.fencegate.journal.JournalRetention;
+import io.fencegate.journal.JournalVerifier;
+import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.RecoveryHandler;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.checksum.Crc32c;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies a journal between members while its files change. */
+class JournalTransferTest implements RecoveryHandler {
+    private static final long CLUSTER_ID = 7;
+
+    @Test
+    void aCopyIsWholeWhenCheckpointAndRetentionFallBetweenItsSteps(@TempDir final Path directory) throws IOException {
+        final Path source = directory.resolve("journal");
+        final Path copy = Files.createDirectory(directory.resolve("copy"));
+        final InetSocketAddress address = new InetSocketAddress("localhost", PortFinder.inARow("localhost", 1));
+        try (Journal journal = Journal.open(new JournalConfig(source, 1 << 20, 0, 64 << 10), this);
+                JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
+                JournalReceiver receiver = new JournalReceiver()) {
+            fillSegments(journal);
+            server.offer(new RetainingDonor(journal, source), () -> true);
+            receiver.connect(address, CLUSTER_ID);
+            receiver.copyTo(copy);
+
+            assertTrue(JournalVerifier.verify(source).positionFirst() > 1);
+            final JournalReport report = JournalVerifier.verify(copy);
+            assertNull(report.violation());
+            assertEquals(journal.position(), report.positionLast());
+        }
+    }
+
+    @Override
+    public void onRecovering() {
+        throw new AssertionError("the journal is new");
+    }
+
+    @Override
+    public void onResource(final FenceState resource) {
+        onRecovering();
+    }
+
+    private static void fillSegments(final Journal journal) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(60_000));
+        final int nameLength = bytes.putStringWithoutLengthAscii(0, "orders");
+        final int crc = Crc32c.INSTANCE.compute(bytes.addressOffset(), 0, bytes.capacity());
+        journal.appender().appendFenceRaised(0, 1, 1, 0, bytes, 0, nameLength);
+        for (int sequence = 1; sequence <= 60; sequence++) {
+            while (!journal.appender().hasRoom(bytes.capacity())) {
+                journal.seal();
+                journal.tend(System.nanoTime());
+            }
+            journal.appender().appendAccepted(0, 1, sequence, crc, bytes, 0, bytes.capacity());
+        }
+        journal.sync();
+    }
+
+    /** Runs a checkpoint and retention whenever the sender asks for the last record. */
+    private record RetainingDonor(Journal journal, Path directory) implements Donor {
+        @Override
+        public long position() {
+            return journal.position();
+        }
+
+        @Override
+        public long generation() {
+            return journal.generation();
+        }
+
+        @Override
+        public long lastLocator() {
+            JournalCheckpoint.write(directory, 0);
+            new JournalRetention(directory).keepLast(0, Long.MAX_VALUE);
+            return journal.appender().lastLocator();
+        }
+    }
+}

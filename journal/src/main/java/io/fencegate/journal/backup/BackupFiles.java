@@ -1,0 +1,105 @@
+package io.fencegate.journal.backup;
+
+import io.fencegate.journal.backup.LiveCopy.SourceFile;
+import io.fencegate.journal.backup.Manifest.Content;
+import io.fencegate.journal.disk.JournalDirectory;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Internal: writes the files of one backup's journal, and lists them for its manifest. Not thread-safe. */
+public final class BackupFiles implements LiveCopy.Target {
+    private final Map<String, Content> files = new LinkedHashMap<>();
+    private final Path directory;
+    private final FileCopy copier;
+    private Path previous;
+    private Map<String, Content> reusable = Map.of();
+
+    /**
+     * Writes nothing yet.
+     *
+     * @param directory for the journal's files
+     * @param copier for the files
+     */
+    public BackupFiles(final Path directory, final FileCopy copier) {
+        this.directory = directory;
+        this.copier = copier;
+    }
+
+    /**
+     * Takes the segments that were complete from an earlier backup of the same journal, as hard links.
+     *
+     * @param journal the directory of that backup's journal
+     * @param manifest of that backup
+     */
+    public void reuse(final Path journal, final Manifest manifest) {
+        previous = journal;
+        reusable = new LinkedHashMap<>(manifest.files());
+        reusable.keySet().stream()
+                .filter(path -> path.endsWith(JournalDirectory.QUEUE_FILE))
+                .reduce((earlier, later) -> later)
+                .ifPresent(reusable::remove);
+    }
+
+    @Override
+    public void copy(final SourceFile file, final long end) throws IOException {
+        if (end != Long.MAX_VALUE || !tryLink(file)) {
+            files.put(file.name(), copier.copy(file.channel(), file.head(), end, directory.resolve(file.name())));
+        }
+    }
+
+    @Override
+    public void discard(final String name) throws IOException {
+        files.remove(name);
+        Path path = directory.resolve(name);
+        do {
+            Files.delete(path);
+            path = path.getParent();
+        } while (!path.equals(directory) && isEmpty(path));
+    }
+
+    /**
+     * Adds a file that does not change.
+     *
+     * @param file which keeps its name
+     * @throws IOException if reading or writing fails
+     */
+    public void add(final Path file) throws IOException {
+        final String name = file.getFileName().toString();
+        files.put(name, copier.copy(file, directory.resolve(name)));
+    }
+
+    /** {@return the files so far, by path within the journal} */
+    public Map<String, Content> files() {
+        return files;
+    }
+
+    private boolean tryLink(final SourceFile file) throws IOException {
+        final String name = file.name();
+        final Content known = reusable.get(name);
+        if (known == null
+                || known.length() != file.channel().size()
+                || Files.notExists(previous.resolve(name))
+                || !known.equals(copier.checksum(previous.resolve(name)))) {
+            return false;
+        }
+        Files.createDirectories(directory.resolve(name).getParent());
+        try {
+            Files.createLink(directory.resolve(name), previous.resolve(name));
+        } catch (final FileSystemException | UnsupportedOperationException noLinks) {
+            return false;
+        }
+        files.put(name, known);
+        return true;
+    }
+
+    private static boolean isEmpty(final Path path) throws IOException {
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.findAny().isEmpty();
+        }
+    }
+}
