@@ -7,10 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Ticket;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +68,54 @@ class LockTest {
         }
         final InProcess free = call("acquire", "exits", "--wait", "0s");
         assertEquals(0, free.exitCode(), "the lease was released: " + free.err());
+    }
+
+    /** The byte is ASCII or Latin-1, which take different ways into the program. */
+    @ParameterizedTest
+    @ValueSource(strings = {"e", "\\351"})
+    void aProgramGetsTheArgumentsAndEnvironmentOfTheLaunchersCaller(final String lastByte) throws Exception {
+        final Path work = Files.createTempDirectory(directory, "caller");
+        final String script = """
+                word=$(printf "caf$1"); launcher=$2; system=$3
+                ln -s "$(command -v cat)" "$word"
+                run() {
+                    env -i PATH="$PATH" JAVA_HOME="$JAVA_HOME" FENCEGATE_CACHE= LC_ALL=C version=mine a.b=c EMPTY= \\
+                        "WORD=$word" "$word=1" JDK_JAVA_OPTIONS=-Da=b LONG="$(printf %0120000d 0)" "$@" \\
+                        "./$word" /proc/self/environ /proc/self/cmdline "" @missing "$word.txt" 'a  b' -- --ttl 2>>err |
+                        tr '\\0' '\\n' | grep -av '^FENCEGATE_T' | LC_ALL=C sort
+                }
+                run >alone
+                run "$launcher" lock bytes --dir "$system" -- >locked
+                """;
+        final ProcessBuilder caller = new ProcessBuilder(
+                        "sh", "-c", script, "sh", lastByte, launcherIn(work).toString(), system.toString())
+                .directory(work.toFile());
+        caller.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        assertEquals(0, caller.start().waitFor());
+
+        final String alone = Files.readString(work.resolve("alone"), StandardCharsets.ISO_8859_1);
+        assertTrue(alone.contains("@missing\n") && alone.contains("a.b=c\n"), alone);
+        assertEquals(
+                alone,
+                Files.readString(work.resolve("locked"), StandardCharsets.ISO_8859_1),
+                Files.readString(work.resolve("err"), StandardCharsets.ISO_8859_1));
+    }
+
+    /** Installs the launcher as in a distribution, with this JVM's class path as its libraries. */
+    private static Path launcherIn(final Path home) throws IOException {
+        final Path root = Path.of(System.getProperty("root.directory"));
+        Files.createSymbolicLink(home.resolve("tuning"), root.resolve("tuning"));
+        final Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes()
+                .put(
+                        Attributes.Name.CLASS_PATH,
+                        Stream.of(System.getProperty("java.class.path").split(":"))
+                                .map(entry -> Path.of(entry).toUri().toString())
+                                .collect(Collectors.joining(" ")));
+        final Path jar = Files.createDirectory(home.resolve("lib")).resolve("class-path.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return Files.copy(root.resolve("fencegate"), home.resolve("fencegate"), StandardCopyOption.COPY_ATTRIBUTES);
     }
 
     @Test

@@ -3,10 +3,9 @@ package io.fencegate.app.lock;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.exec.UserCommand;
 import io.fencegate.app.lock.SupervisorState.Slot;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,26 +35,19 @@ final class GuardedProcess {
      * Starts it.
      *
      * @param tree empty; takes the processes
-     * @param command program and arguments
-     * @param variables to add to its environment
+     * @param command to run
      * @param graceNs between SIGTERM and SIGKILL
      * @param deadlineNs as for {@link #allowUntil}
      * @return the process
      * @throws CommandException COMMAND_NOT_EXECUTABLE if the supervisor cannot be started
      */
     static GuardedProcess start(
-            final ProcessTree tree,
-            final List<String> command,
-            final Map<String, String> variables,
-            final long graceNs,
-            final long deadlineNs) {
+            final ProcessTree tree, final UserCommand command, final long graceNs, final long deadlineNs) {
         SupervisorState state = null;
         try {
-            state = SupervisorState.create();
+            state = SupervisorState.create(command.encode());
             state.set(Slot.DEADLINE_NS, deadlineNs);
-            final ProcessBuilder builder = Supervisor.builder(state, graceNs, command);
-            builder.environment().putAll(variables);
-            return new GuardedProcess(tree, state, tree.start(builder), graceNs);
+            return new GuardedProcess(tree, state, tree.start(Supervisor.builder(state, graceNs)::start), graceNs);
         } catch (final IOException refused) {
             if (state != null) {
                 state.unlink();

@@ -7,6 +7,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.exec.UserCommand;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencedException;
@@ -22,7 +23,6 @@ import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Verdict;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "Acquires the lease, renews it while CMD runs, and releases it when CMD exits.",
             "",
             "CMD inherits the standard streams but no other open files."
-                    + " Its environment has FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default."
+                    + " It gets the caller's environment, plus FENCEGATE_TOKEN and FENCEGATE_TICKET, which write uses by default."
                     + " If the lease is lost, or cannot be confirmed for a full time to live, CMD and its"
                     + " descendants get SIGTERM, then SIGKILL after --grace.",
             "",
@@ -83,6 +83,7 @@ public final class LockCommand extends LeasingCommand {
     private String grace;
 
     private Duration graceTime;
+    private UserCommand program;
 
     /**
      * The command.
@@ -97,7 +98,8 @@ public final class LockCommand extends LeasingCommand {
     protected void prepare() {
         super.prepare();
         graceTime = Durations.read("--grace", grace, 0);
-        CommandFile.check(command.get(0), terminal().environment().getOrDefault("PATH", ""));
+        program = UserCommand.of(command);
+        program.check("no lease was acquired");
         if (!ProcessCalls.load()) {
             terminal()
                     .say("orphaned processes will not be terminated when the lease ends:"
@@ -227,12 +229,11 @@ public final class LockCommand extends LeasingCommand {
     private int run(
             final FencegateClient client, final KeptLease kept, final PassedSignals signals, final ProcessTree tree) {
         final Lease lease = kept.keeper().lease();
-        final Map<String, String> variables =
-                Map.of(TICKET_VARIABLE, lease.ticket(), "FENCEGATE_TOKEN", Long.toString(lease.token()));
+        final UserCommand leased =
+                program.with(TICKET_VARIABLE, lease.ticket()).with("FENCEGATE_TOKEN", Long.toString(lease.token()));
         final GuardedProcess process;
         try {
-            process = signals.start(
-                    () -> GuardedProcess.start(tree, command, variables, graceTime.toNanos(), kept.deadlineNs()));
+            process = signals.start(() -> GuardedProcess.start(tree, leased, graceTime.toNanos(), kept.deadlineNs()));
         } catch (final CommandException unstarted) {
             release(client, kept);
             throw unstarted;

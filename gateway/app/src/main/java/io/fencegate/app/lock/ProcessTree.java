@@ -30,6 +30,11 @@ final class ProcessTree implements AutoCloseable {
         SURVIVED
     }
 
+    /** Starts a process. */
+    interface Starter {
+        Process start() throws IOException;
+    }
+
     /** Longer than the kernel needs, unless a process hangs in a device. */
     static final long KILL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -47,8 +52,8 @@ final class ProcessTree implements AutoCloseable {
     }
 
     /** Starts the root of the tree. */
-    Process start(final ProcessBuilder builder) throws IOException {
-        final Process root = builder.start();
+    Process start(final Starter starter) throws IOException {
+        final Process root = starter.start();
         rootPid = root.pid();
         return root;
     }

@@ -2,6 +2,7 @@ package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.NativeDirectory;
+import io.fencegate.app.exec.UserCommand;
 import io.fencegate.app.launch.Signals;
 import io.fencegate.app.lock.SupervisorState.Slot;
 import java.io.IOException;
@@ -20,7 +21,6 @@ final class Supervisor {
     /** Meant for {@code lock} or CMD: an agent or a second collector would keep this JVM from starting. */
     private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    private static final String HIDDEN = "FENCEGATE_HIDDEN_";
     private static final long POLL_MS = 20;
 
     private final ProcessTree tree = new ProcessTree();
@@ -35,8 +35,8 @@ final class Supervisor {
         this.graceNs = graceNs;
     }
 
-    /** Describes a supervisor for a command, as a child of the calling process. */
-    static ProcessBuilder builder(final SupervisorState state, final long graceNs, final List<String> command) {
+    /** Describes a supervisor for the command in a state, as a child of the calling process. */
+    static ProcessBuilder builder(final SupervisorState state, final long graceNs) {
         final List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         line.addAll(List.of(
@@ -45,7 +45,8 @@ final class Supervisor {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
-                "-Xlog:disable"));
+                "-Xlog:disable",
+                UserCommand.JVM_FLAG));
         if (Runtime.version().feature() >= 24) {
             line.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         }
@@ -57,14 +58,15 @@ final class Supervisor {
         line.addAll(List.of("-cp", System.getProperty("java.class.path"), Supervisor.class.getName()));
         line.addAll(List.of(
                 state.file().toString(), Long.toString(ProcessHandle.current().pid()), Long.toString(graceNs)));
-        line.addAll(command);
-        return withJvmVariables(line, "", HIDDEN);
+        final ProcessBuilder builder = new ProcessBuilder(line).inheritIO();
+        JVM_VARIABLES.forEach(builder.environment()::remove);
+        return builder;
     }
 
     /**
      * Runs CMD.
      *
-     * @param args state file, id of the parent, grace period in nanoseconds, CMD and its arguments
+     * @param args state file, id of the parent, grace period in nanoseconds
      * @throws InterruptedException never: nothing interrupts the main thread
      */
     public static void main(final String[] args) throws InterruptedException {
@@ -72,20 +74,19 @@ final class Supervisor {
             final SupervisorState state = new SupervisorState(Path.of(args[0]));
             state.unlink();
             final Supervisor supervisor = new Supervisor(state, Long.parseLong(args[1]), Long.parseLong(args[2]));
-            System.exit(supervisor.run(List.of(args).subList(3, args.length)));
+            System.exit(supervisor.run(UserCommand.decode(state.command())));
         } catch (final IOException refused) {
             System.err.println("fencegate: CMD cannot be run: " + refused.getMessage());
             System.exit(ExitCode.COMMAND_NOT_EXECUTABLE.code());
         }
     }
 
-    private int run(final List<String> command) throws IOException, InterruptedException {
+    private int run(final UserCommand command) throws IOException, InterruptedException {
         PassedSignals.NUMBERS.forEach((name, number) -> Signals.handle(name, () -> {
             if (!isStarted) {
                 state.addSignal(number);
             }
         }));
-        final ProcessBuilder builder = withJvmVariables(command, HIDDEN, "");
         final long signals = state.get(Slot.SIGNALS);
         if (signals != 0) {
             return PassedSignals.SIGNAL_BASE + Long.numberOfTrailingZeros(signals);
@@ -93,7 +94,7 @@ final class Supervisor {
         if (mustStop()) {
             return ExitCode.REFUSED.code();
         }
-        final Process process = tree.start(builder);
+        final Process process = tree.start(command::start);
         isStarted = true;
         // CMD keeps the terminal and the process group; a SIGKILL or SIGSTOP to that group must not reach this process.
         ProcessCalls.leaveSession();
@@ -140,17 +141,5 @@ final class Supervisor {
                 process.destroy();
             }
         }
-    }
-
-    private static ProcessBuilder withJvmVariables(
-            final List<String> command, final String oldPrefix, final String newPrefix) {
-        final ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        for (final String name : JVM_VARIABLES) {
-            final String value = builder.environment().remove(oldPrefix.concat(name));
-            if (value != null) {
-                builder.environment().put(newPrefix.concat(name), value);
-            }
-        }
-        return builder;
     }
 }

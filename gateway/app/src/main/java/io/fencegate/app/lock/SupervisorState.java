@@ -12,7 +12,8 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * The memory that {@code lock} shares with its {@link Supervisor}. The standard streams belong to CMD, and neither process
- * may block when the other is paused.
+ * may block when the other is paused. The slots are followed by CMD, encoded, whose bytes a JVM's command line would
+ * not preserve.
  *
  * <p>Any thread.
  */
@@ -41,23 +42,25 @@ final class SupervisorState {
     SupervisorState(final Path file) throws IOException {
         this.file = file;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, LENGTH);
+            memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
         }
     }
 
     /** Creates the state in a file that only this user can open. */
-    static SupervisorState create() throws IOException {
+    static SupervisorState create(final byte[] command) throws IOException {
         try {
-            return createIn(MEMORY);
+            return createIn(MEMORY, command);
         } catch (final IOException missingOrFull) {
-            return createIn(Path.of(System.getProperty("java.io.tmpdir")));
+            return createIn(Path.of(System.getProperty("java.io.tmpdir")), command);
         }
     }
 
-    private static SupervisorState createIn(final Path directory) throws IOException {
+    private static SupervisorState createIn(final Path directory, final byte[] command) throws IOException {
         final Path file = Files.createTempFile(directory, "lock-", ".fencegate");
         try {
-            return new SupervisorState(Files.write(file, new byte[LENGTH]));
+            final ByteBuffer content =
+                    ByteBuffer.allocate(LENGTH + command.length).put(LENGTH, command);
+            return new SupervisorState(Files.write(file, content.array()));
         } catch (final IOException failed) {
             Files.delete(file);
             throw failed;
@@ -66,6 +69,12 @@ final class SupervisorState {
 
     Path file() {
         return file;
+    }
+
+    byte[] command() {
+        final byte[] command = new byte[memory.capacity() - LENGTH];
+        memory.get(LENGTH, command);
+        return command;
     }
 
     /** Removes the file if it is still there; existing mappings stay valid. */

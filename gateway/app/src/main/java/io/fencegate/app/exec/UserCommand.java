@@ -1,0 +1,175 @@
+package io.fencegate.app.exec;
+
+import io.fencegate.app.cli.CommandException;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A program that the user named on the command line. It is started with the same argument bytes, and with the environment
+ * that the launcher was called with.
+ *
+ * <p>Immutable.
+ */
+public final class UserCommand {
+    /** The JVM flag that is needed to pass on bytes that are not text. */
+    public static final String JVM_FLAG = "--add-opens=java.base/java.lang=ALL-UNNAMED";
+
+    /** Where the JDK looks for a program if {@code PATH} is not set. */
+    private static final String DEFAULT_PATH = ":/bin:/usr/bin";
+
+    private static final int NEW_PIPE = -1;
+
+    private final List<NativeString> arguments;
+    private final List<NativeString> environment;
+
+    private UserCommand(final List<NativeString> arguments, final List<NativeString> environment) {
+        this.arguments = arguments;
+        this.environment = environment;
+    }
+
+    /**
+     * Takes a command from this process's command line.
+     *
+     * @param words the program and its arguments, as parsed; not empty
+     * @return the command
+     */
+    public static UserCommand of(final List<String> words) {
+        return new UserCommand(Invocation.arguments(words), Invocation.environment());
+    }
+
+    /**
+     * Reads a command that another process has encoded.
+     *
+     * @param encoded the result of {@link #encode}
+     * @return the command
+     */
+    public static UserCommand decode(final byte[] encoded) {
+        final List<NativeString> strings = NativeString.split(encoded);
+        final int argumentsEnd = 1 + Integer.parseInt(strings.get(0).latin1());
+        return new UserCommand(strings.subList(1, argumentsEnd), strings.subList(argumentsEnd, strings.size()));
+    }
+
+    /**
+     * Encodes the command for another process.
+     *
+     * @return the arguments and the environment, which may hold secrets
+     */
+    public byte[] encode() {
+        final List<NativeString> strings = new ArrayList<>();
+        strings.add(NativeString.of(Integer.toString(arguments.size())));
+        strings.addAll(arguments);
+        strings.addAll(environment);
+        return NativeString.join(strings);
+    }
+
+    /**
+     * Adds or replaces an environment variable.
+     *
+     * @param name in ASCII
+     * @param value its value
+     * @return a copy with that variable
+     */
+    public UserCommand with(final String name, final String value) {
+        final String prefix = name + "=";
+        final List<NativeString> changed = new ArrayList<>(environment);
+        changed.removeIf(entry -> entry.latin1().startsWith(prefix));
+        changed.add(NativeString.of(prefix + value));
+        return new UserCommand(arguments, changed);
+    }
+
+    /**
+     * Checks that the program exists and is executable.
+     *
+     * @param consequence what a failure prevents, such as "no lease was acquired"
+     * @throws CommandException COMMAND_NOT_FOUND or COMMAND_NOT_EXECUTABLE
+     */
+    public void check(final String consequence) {
+        final String searchPath = environment.stream()
+                .map(NativeString::latin1)
+                .filter(entry -> entry.startsWith("PATH="))
+                .map(entry -> entry.substring("PATH=".length()))
+                .findFirst()
+                .orElse(DEFAULT_PATH);
+        CommandFile.check(arguments.get(0), new NativeString(searchPath), consequence);
+    }
+
+    /**
+     * Starts the program with this process's standard streams.
+     *
+     * @return the process
+     * @throws IOException if it cannot be started
+     */
+    public Process start() throws IOException {
+        return start(Redirect.INHERIT);
+    }
+
+    /**
+     * Starts the program with this process's standard input and error.
+     *
+     * @return the process, whose {@link Process#getInputStream} reads its standard output
+     * @throws IOException if it cannot be started
+     */
+    public Process startWithPipedOutput() throws IOException {
+        return start(Redirect.PIPE);
+    }
+
+    private Process start(final Redirect output) throws IOException {
+        if (!Stream.concat(arguments.stream(), environment.stream()).allMatch(NativeString::isText)) {
+            return startFromBytes(new int[] {0, output == Redirect.PIPE ? NEW_PIPE : 1, 2});
+        }
+        final ProcessBuilder builder = new ProcessBuilder(
+                arguments.stream().map(NativeString::toString).toList());
+        builder.environment().clear();
+        for (final NativeString entry : environment) {
+            final String[] nameAndValue = entry.toString().split("=", 2);
+            if (nameAndValue.length == 2) {
+                builder.environment().putIfAbsent(nameAndValue[0], nameAndValue[1]);
+            }
+        }
+        return builder.inheritIO().redirectOutput(output).start();
+    }
+
+    /** The JDK has no public way to pass bytes, so this calls the constructor that {@link ProcessBuilder} ends in. */
+    private Process startFromBytes(final int[] standardStreams) throws IOException {
+        try {
+            final Constructor<?> constructor = Class.forName("java.lang.ProcessImpl")
+                    .getDeclaredConstructor(
+                            byte[].class,
+                            byte[].class,
+                            int.class,
+                            byte[].class,
+                            int.class,
+                            byte[].class,
+                            int[].class,
+                            boolean.class,
+                            boolean.class);
+            constructor.setAccessible(true);
+            return (Process) constructor.newInstance(
+                    NativeString.join(arguments.subList(0, 1)),
+                    NativeString.join(arguments.subList(1, arguments.size())),
+                    arguments.size() - 1,
+                    NativeString.join(environment),
+                    environment.size(),
+                    null,
+                    standardStreams,
+                    false,
+                    false);
+        } catch (final InvocationTargetException failed) {
+            throw new IOException(
+                    "Cannot run program \"" + arguments.get(0) + "\": "
+                            + failed.getCause().getMessage(),
+                    failed.getCause());
+        } catch (final ReflectiveOperationException | InaccessibleObjectException unsupported) {
+            throw new IOException(
+                    "an argument or environment variable is not valid UTF-8, and this JVM cannot pass it on unchanged;"
+                            + " use JDK 17 to 25 with " + JVM_FLAG,
+                    unsupported);
+        }
+    }
+}
