@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
@@ -27,6 +26,7 @@ final class SegmentAhead implements AutoCloseable {
     private final long journalId;
     private final boolean live;
     private final NanoClock clock;
+    private final SegmentNumbers numbers;
     private SegmentFile file;
     private Path path;
     private Object key;
@@ -40,6 +40,7 @@ final class SegmentAhead implements AutoCloseable {
         this.journalId = journalId;
         this.live = live;
         this.clock = clock;
+        numbers = new SegmentNumbers(directory, live, clock);
     }
 
     /** Whether records stand behind a segment, in the next one of its generation. */
@@ -58,13 +59,11 @@ final class SegmentAhead implements AutoCloseable {
         }
         hasLooked = true;
         lookedNs = clock.nanoTime();
-        final List<Integer> behind = directory.segments(generation).stream()
-                .filter(other -> other > segment)
-                .toList();
-        if (behind.isEmpty() || Files.notExists(directory.segmentFile(generation, behind.get(0)))) {
+        final int following = numbers.after(generation, segment);
+        if (following == SegmentNumbers.NONE) {
             return false;
         }
-        open(generation, behind.get(0));
+        open(generation, following);
         return file != null && file.isBegun();
     }
 
