@@ -174,7 +174,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
             while (current == null || !readCurrent(record)) {
                 // Only now has this segment ended: whoever saw its end before the next one began may have missed what
                 // came between.
-                if (!ahead.isBegun(generation, segment)) {
+                if (!ahead.isBegun(generation, segment, endPosition)) {
                     return false;
                 }
                 if (current != null && readCurrent(record)) {
@@ -234,7 +234,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private boolean hasNext() {
         ahead.lookAnew();
         try {
-            return current != null && current.isBegun() || ahead.isBegun(generation, segment);
+            return current != null && current.isBegun() || ahead.isBegun(generation, segment, endPosition);
         } catch (final IOException e) {
             throw new UncheckedIOException("segment cannot be read: file=" + file, e);
         }

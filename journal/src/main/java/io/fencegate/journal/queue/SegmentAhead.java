@@ -1,6 +1,7 @@
 package io.fencegate.journal.queue;
 
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.Checkpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,14 +44,17 @@ final class SegmentAhead implements AutoCloseable {
         numbers = new SegmentNumbers(directory, live, clock);
     }
 
-    /** Whether records stand behind a segment, in the next one of its generation. */
-    boolean isBegun(final long generation, final int segment) throws IOException {
+    /** Whether a later segment of the generation has records. {@code position} is that of the last record read. */
+    boolean isBegun(final long generation, final int segment, final long position) throws IOException {
         if (file != null) {
             if (file.isBegun()) {
                 return true;
             }
-            if (!isReplaced()) {
+            if (live && clock.nanoTime() - lookedNs < REPLACED_INTERVAL_NS) {
                 return false;
+            }
+            if (!isReplaced()) {
+                return skipEmpty(generation, position);
             }
             close();
         }
@@ -64,6 +68,26 @@ final class SegmentAhead implements AutoCloseable {
             return false;
         }
         open(generation, following);
+        return file != null && file.isBegun() || skipEmpty(generation, position);
+    }
+
+    /**
+     * Earlier releases left a segment without records when a member started on a full disk. The positions prove that such a
+     * segment hides nothing: the next segment that has records must continue where the reader is.
+     */
+    private boolean skipEmpty(final long generation, final long position) throws IOException {
+        final SegmentSearch search = new SegmentSearch(directory, journalId, Checkpoint.NONE);
+        int later = number;
+        long positionFirst = 0;
+        while (positionFirst == 0 && later != SegmentNumbers.NONE) {
+            later = numbers.after(generation, later);
+            positionFirst = later == SegmentNumbers.NONE ? 0 : search.positionFirst(generation, later);
+        }
+        if (positionFirst != position + 1) {
+            return false;
+        }
+        close();
+        open(generation, later);
         return file != null && file.isBegun();
     }
 
@@ -82,11 +106,8 @@ final class SegmentAhead implements AutoCloseable {
 
     /** What a gateway fails to prepare it removes, and tries again under the same name. Asked rarely, for it costs garbage. */
     private boolean isReplaced() throws IOException {
-        if (!live || clock.nanoTime() - lookedNs < REPLACED_INTERVAL_NS) {
-            return false;
-        }
         lookedNs = clock.nanoTime();
-        return !Objects.equals(key, keyOf(path));
+        return live && !Objects.equals(key, keyOf(path));
     }
 
     private static Object keyOf(final Path path) throws IOException {

@@ -60,7 +60,7 @@ public final class SegmentSearch {
      * @return position of its first record; 0 if there is none, or it is damaged
      */
     public long positionFirst(final long generation, final int segment) {
-        return isFirstBefore(Long.MAX_VALUE, generation, segment) ? record.position() : 0;
+        return readFirst(generation, segment) ? record.position() : 0;
     }
 
     /**
@@ -71,7 +71,7 @@ public final class SegmentSearch {
      * @return time of its first record in nanoseconds since 1970; the highest there is if it has none, or a damaged one
      */
     public long timestampFirstNs(final long generation, final int segment) {
-        return isFirstBefore(Long.MAX_VALUE, generation, segment) ? record.timestampNs() : Long.MAX_VALUE;
+        return readFirst(generation, segment) ? record.timestampNs() : Long.MAX_VALUE;
     }
 
     private Checkpoint before(final long position, final long generation) {
@@ -84,9 +84,15 @@ public final class SegmentSearch {
         int high = segments.size() - 1;
         while (low <= high) {
             final int middle = low + high >>> 1;
-            if (isFirstBefore(position, generation, segments.get(middle))) {
+            // A segment without records does not say on which side the position is.
+            int probed = middle;
+            long positionFirst = positionFirst(generation, segments.get(probed));
+            while (positionFirst == 0 && probed < high) {
+                positionFirst = positionFirst(generation, segments.get(++probed));
+            }
+            if (positionFirst > 0 && positionFirst < position) {
                 found = Checkpoint.behind(record);
-                low = middle + 1;
+                low = probed + 1;
             } else {
                 high = middle - 1;
             }
@@ -95,14 +101,14 @@ public final class SegmentSearch {
     }
 
     /** What is damaged, only prepared, or removed meanwhile is no place to begin. */
-    private boolean isFirstBefore(final long position, final long generation, final int number) {
+    private boolean readFirst(final long generation, final int number) {
         try (SegmentFile segment = SegmentFile.forReads(
                 directory.segmentFile(generation, number), new SegmentId(journalId, generation, number))) {
-            return segment.next(record)
-                    && record.isIntact()
-                    && record.found(generation, SegmentLocator.of(number, segment.recordOffset()))
-                                    .position()
-                            < position;
+            if (!segment.next(record) || !record.isIntact()) {
+                return false;
+            }
+            record.found(generation, SegmentLocator.of(number, segment.recordOffset()));
+            return true;
         } catch (final NoSuchFileException removed) {
             return false;
         } catch (final IOException e) {
