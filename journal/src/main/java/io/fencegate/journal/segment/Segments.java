@@ -88,7 +88,9 @@ public final class Segments implements AutoCloseable {
         this.length = length & -PAGE_LENGTH;
         this.freeFloorBytes = freeFloorBytes;
         this.isSynced = isSynced;
-        current = makeForStart(number);
+        // A continued generation has no start record, and a replica appends nothing to a segment that is only for
+        // fences.
+        current = makeForStart(number, number == 1);
         if (isFull) {
             LOGGER.warn(
                     "the disk is full; writes are refused, and opens use reserved space: store={} freeFloorBytes={}",
@@ -98,10 +100,10 @@ public final class Segments implements AutoCloseable {
         sync = new SegmentSync(current, positionLast);
     }
 
-    private Segment makeForStart(final int number) {
+    private Segment makeForStart(final int number, final boolean isSmallOneForFences) {
         try {
             isFull = !hasSpace();
-            return make(number, isFull ? START_LENGTH : length, isFull);
+            return make(number, isFull ? START_LENGTH : length, isFull && isSmallOneForFences);
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     "cannot allocate the first segment of a new generation: store=" + store
@@ -118,7 +120,7 @@ public final class Segments implements AutoCloseable {
      */
     public void makeRoomForFence(final int recordLength) {
         if (!hasRoomForFence(recordLength)) {
-            current.next(makeForStart(current.number() + 1));
+            current.next(makeForStart(current.number() + 1, true));
         }
     }
 
