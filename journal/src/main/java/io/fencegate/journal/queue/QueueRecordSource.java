@@ -1,5 +1,6 @@
 package io.fencegate.journal.queue;
 
+import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.Checkpoint;
 import io.fencegate.journal.recovery.RecordHandler;
@@ -7,6 +8,7 @@ import io.fencegate.journal.recovery.RecordSource;
 import io.fencegate.journal.recovery.RecordView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -315,13 +317,27 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
                 Files.deleteIfExists(directory.generation(younger));
             }
         }
-        try (FileChannel cut =
-                FileChannel.open(directory.segmentFile(generation, last.segment()), StandardOpenOption.WRITE)) {
-            cut.truncate(last.offset());
-            cut.force(true);
-        }
+        truncate(directory.segmentFile(generation, last.segment()), last.offset());
         JournalDirectory.sync(directory.generation(generation));
         JournalDirectory.sync(directory.root());
+    }
+
+    /** Keeps the terminator's bytes throughout, because a Chronicle tailer may be polling them. */
+    private static void truncate(final Path segment, final long end) throws IOException {
+        try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            channel.truncate(end + SegmentLength.TERMINATOR_LENGTH);
+            final ByteBuffer terminator = ByteBuffer.allocate(SegmentLength.TERMINATOR_LENGTH);
+            FileBytes.fill(terminator, channel, end);
+            if (terminator.clear().getLong(0) != 0) {
+                // Otherwise a power loss could keep the zeros and the records after them.
+                channel.force(true);
+                terminator.putLong(0, 0);
+                while (terminator.hasRemaining()) {
+                    channel.write(terminator, end + terminator.position());
+                }
+            }
+            channel.force(true);
+        }
     }
 
     /** Closes the files that are open. */

@@ -38,13 +38,18 @@ public final class SegmentHeader {
 
     /** Whether an intact header of any segment stands here. */
     static boolean isAt(final UnsafeBuffer buffer, final int offset, final int available) {
+        return isLikelyAt(buffer, offset, available)
+                && buffer.getInt(offset, ByteOrder.LITTLE_ENDIAN)
+                        == RecordAdapter.checksum(buffer, offset, JournalLimits.SEGMENT_HEADER_LENGTH, 0);
+    }
+
+    /** The same without the checksum. */
+    static boolean isLikelyAt(final UnsafeBuffer buffer, final int offset, final int available) {
         return available >= JournalLimits.SEGMENT_HEADER_LENGTH
                 && buffer.getInt(offset + MessageHeaderDecoder.lengthEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
                         == JournalLimits.SEGMENT_HEADER_LENGTH
                 && buffer.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
-                        == SegmentHeaderDecoder.TEMPLATE_ID
-                && buffer.getInt(offset, ByteOrder.LITTLE_ENDIAN)
-                        == RecordAdapter.checksum(buffer, offset, JournalLimits.SEGMENT_HEADER_LENGTH, 0);
+                        == SegmentHeaderDecoder.TEMPLATE_ID;
     }
 
     /** Says why an intact header is not the expected one; null if it is. */

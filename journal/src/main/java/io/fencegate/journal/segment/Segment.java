@@ -2,6 +2,7 @@ package io.fencegate.journal.segment;
 
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.queue.SegmentId;
+import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.queue.SegmentLocator;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -185,7 +186,7 @@ public final class Segment {
      */
     synchronized void close(final long keptLength) throws IOException {
         pages.unmap();
-        channel.truncate(end.getAcquire() + keptLength);
+        channel.truncate(end.getAcquire() + Math.max(keptLength, SegmentLength.TERMINATOR_LENGTH));
         channel.close();
     }
 }

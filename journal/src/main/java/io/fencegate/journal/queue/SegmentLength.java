@@ -1,0 +1,107 @@
+package io.fencegate.journal.queue;
+
+import io.fencegate.codecs.JournalLimits;
+import io.fencegate.journal.disk.FileBytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Internal: measures the part of a segment's file that is in use. The file's size does not tell: it includes preallocated
+ * space, and a Chronicle tailer that is not read-only extends the file by a hole.
+ *
+ * <p>One thread.
+ */
+public final class SegmentLength {
+    /** The zeros that stay after the last record. A Chronicle tailer polls them in its mapping, and crashes without them. */
+    public static final int TERMINATOR_LENGTH = Long.BYTES;
+
+    private static final int PAGE_LENGTH = 4096;
+
+    /** Longer than any run of zeros within the documents. */
+    private static final int WINDOW_LENGTH = BitUtil.align(JournalLimits.RECORD_LENGTH_MAX + PAGE_LENGTH, PAGE_LENGTH);
+
+    private final ByteBuffer bytes = ByteBuffer.allocate(WINDOW_LENGTH);
+    private final UnsafeBuffer window = new UnsafeBuffer(bytes);
+
+    /** Opens nothing. */
+    public SegmentLength() {}
+
+    /**
+     * Finds the length after which a file has only zeros and no part of a record. Reads all of those zeros.
+     *
+     * @param file of a segment
+     * @return in bytes, with the terminator, and at most the file's size
+     * @throws IOException if the file cannot be read
+     */
+    public long of(final Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            final long size = channel.size();
+            return isUsedToEnd(channel, size) ? size : lengthBefore(channel, size);
+        }
+    }
+
+    /**
+     * Finds the same length by bisection. In a damaged file, a long run of zeros may be taken for the end.
+     *
+     * @param file of a segment
+     * @return in bytes, with the terminator, and at most the file's size
+     * @throws IOException if the file cannot be read
+     */
+    public long estimate(final Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            long unused = channel.size();
+            if (isUsedToEnd(channel, unused)) {
+                return unused;
+            }
+            long used = 0;
+            while (unused - used > WINDOW_LENGTH) {
+                final long middle = used + unused >>> 1;
+                if (usedIn(channel, middle, WINDOW_LENGTH) > 0) {
+                    used = middle;
+                } else {
+                    unused = middle;
+                }
+            }
+            return lengthBefore(channel, unused);
+        }
+    }
+
+    private boolean isUsedToEnd(final FileChannel channel, final long size) throws IOException {
+        return usedIn(channel, Math.max(0, size - PAGE_LENGTH), PAGE_LENGTH) > 0;
+    }
+
+    private long lengthBefore(final FileChannel channel, final long unused) throws IOException {
+        for (long end = unused; end > 0; end -= WINDOW_LENGTH) {
+            final long begin = Math.max(0, end - WINDOW_LENGTH);
+            final int used = usedIn(channel, begin, (int) (end - begin));
+            if (used > 0) {
+                return Math.min(channel.size(), documentsEnd(channel, begin + used) + TERMINATOR_LENGTH);
+            }
+        }
+        return 0;
+    }
+
+    /** The last record may end in zeros of its own. A payload that looks like a record can only make the result higher. */
+    private long documentsEnd(final FileChannel channel, final long nonZeroEnd) throws IOException {
+        final long begin = Math.max(0, nonZeroEnd + PAGE_LENGTH / 2 - WINDOW_LENGTH) & -Integer.BYTES;
+        final int filled = FileBytes.fill(bytes.clear(), channel, begin);
+        long end = nonZeroEnd;
+        for (int i = Integer.BYTES; i < filled; i += Integer.BYTES) {
+            if (RecordAdapter.isLikelyAt(window, i, filled - i) || SegmentHeader.isLikelyAt(window, i, filled - i)) {
+                final int length = window.getInt(i - Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
+                end = Math.max(end, begin + i + Math.min(length, JournalLimits.RECORD_LENGTH_MAX + Integer.BYTES));
+            }
+        }
+        return BitUtil.align(end, (long) Integer.BYTES);
+    }
+
+    private int usedIn(final FileChannel channel, final long offset, final int length) throws IOException {
+        return FileBytes.usedIn(window, FileBytes.fill(bytes.clear().limit(length), channel, offset));
+    }
+}
