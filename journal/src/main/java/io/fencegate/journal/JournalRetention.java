@@ -4,6 +4,7 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.queue.QueueRecordSource;
+import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.queue.SegmentSearch;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -30,6 +31,9 @@ import java.util.concurrent.TimeUnit;
  * checkpoint onwards and the last accepted record of every resource. The new start of history is synced before any file
  * is deleted.
  *
+ * <p>Sizes count the used part of each segment, without preallocated space and holes. A call covers at least 1/256 of the
+ * segments, even if its {@code stepBytes} is less.
+ *
  * <p>Any thread may call it, one call at a time.
  */
 public final class JournalRetention {
@@ -41,6 +45,10 @@ public final class JournalRetention {
         public void removeBelow(final long fenceLog) {}
     };
 
+    /** Each step lists all segments. Steps that cover at least this share of them keep the total cost linear. */
+    private static final int STEP_SHARE = 256;
+
+    private final SegmentLength lengths = new SegmentLength();
     private final JournalDirectory directory;
     private final boolean isDryRun;
 
@@ -89,7 +97,7 @@ public final class JournalRetention {
     }
 
     /** One segment's file. */
-    private record Stored(long generation, int segment, long bytes) {
+    private record Stored(long generation, int segment) {
         private boolean isBefore(final Checkpoint place) {
             return generation < place.generation()
                     || generation == place.generation() && segment < SegmentLocator.segment(place.locator());
@@ -147,8 +155,11 @@ public final class JournalRetention {
     public Removed keepLast(final long lengthBytes, final long stepBytes) {
         final List<Stored> stored = stored();
         int first = stored.size();
-        for (long kept = 0; first > 0 && kept + stored.get(first - 1).bytes() <= lengthBytes; first--) {
-            kept += stored.get(first - 1).bytes();
+        for (long kept = 0; first > 0; first--) {
+            kept += length(stored.get(first - 1));
+            if (kept > lengthBytes) {
+                break;
+            }
         }
         return keepFrom(positionFrom(stored, reached(stored, first, stepBytes)));
     }
@@ -168,20 +179,21 @@ public final class JournalRetention {
      */
     public Removed keepSince(final long timestampNs, final long stepBytes) {
         final List<Stored> stored = stored();
-        return keepFrom(positionFrom(stored, reached(stored, firstSince(timestampNs, stored), stepBytes)));
+        final int reached = reached(stored, stored.size(), stepBytes);
+        return keepFrom(positionFrom(stored, Math.min(reached, firstSince(timestampNs, stored, reached))));
     }
 
     /**
      * First segment that must be kept: one is as old as the next one's first record. A time that is damaged, yet to come, or
      * before an older segment's tells nothing, for clocks are set: the next one does.
      */
-    private int firstSince(final long timestampNs, final List<Stored> stored) {
+    private int firstSince(final long timestampNs, final List<Stored> stored, final int enough) {
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             final SegmentSearch search = new SegmentSearch(directory, fenceLog.journalId(), Checkpoint.NONE);
             int first = 0;
             long highestNs = 0;
-            for (int i = 0; i < stored.size() && highestNs < timestampNs; i++) {
+            for (int i = 0; i < stored.size() && highestNs < timestampNs && first < enough; i++) {
                 final long begunNs = search.timestampFirstNs(
                         stored.get(i).generation(), stored.get(i).segment());
                 if (begunNs >= highestNs && begunNs <= nowNs) {
@@ -197,10 +209,12 @@ public final class JournalRetention {
     private int reached(final List<Stored> stored, final int first, final long stepBytes) {
         final Checkpoint begin = begin();
         int reached = 0;
-        for (long read = 0; reached < first && read < stepBytes; reached++) {
-            read += stored.get(reached).isBefore(begin)
-                    ? 0
-                    : stored.get(reached).bytes();
+        int segmentsMin = stepBytes > 0 ? stored.size() / STEP_SHARE : 0;
+        for (long read = 0; reached < first && (read < stepBytes || segmentsMin > 0); reached++) {
+            if (!stored.get(reached).isBefore(begin)) {
+                read += length(stored.get(reached));
+                segmentsMin--;
+            }
         }
         return reached;
     }
@@ -262,8 +276,9 @@ public final class JournalRetention {
             }
             // The checkpoint that tells what must stay may be another process's, and not be on disk yet.
             JournalDirectory.sync(directory.root());
+            final Removed summary = summary(begin, removed);
             delete(removed);
-            return summary(begin, removed);
+            return summary;
         } catch (final IOException e) {
             throw new UncheckedIOException("history cannot be removed: directory=" + directory.root(), e);
         }
@@ -300,11 +315,11 @@ public final class JournalRetention {
                 .toList();
     }
 
-    private static Removed summary(final Checkpoint begin, final List<Stored> removed) {
+    private Removed summary(final Checkpoint begin, final List<Stored> removed) {
         return new Removed(
                 begin.position() + 1,
                 removed.size(),
-                removed.stream().mapToLong(Stored::bytes).sum());
+                removed.stream().mapToLong(this::length).sum());
     }
 
     private static Set<Long> lastingSegments(final FenceLedger ledger) {
@@ -351,15 +366,16 @@ public final class JournalRetention {
         final List<Stored> stored = new ArrayList<>();
         for (final long generation : directory.generations()) {
             for (final int segment : directory.segments(generation)) {
-                stored.add(new Stored(generation, segment, length(directory.segmentFile(generation, segment))));
+                stored.add(new Stored(generation, segment));
             }
         }
         return stored;
     }
 
-    private static long length(final Path file) {
+    private long length(final Stored stored) {
+        final Path file = directory.segmentFile(stored.generation(), stored.segment());
         try {
-            return Files.size(file);
+            return lengths.estimate(file);
         } catch (final NoSuchFileException unfinished) {
             return 0;
         } catch (final IOException e) {
