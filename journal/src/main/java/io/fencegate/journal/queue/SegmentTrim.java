@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>One thread, which holds the writer's lock.
  */
 public final class SegmentTrim {
-    private static final int WINDOW_LENGTH = 1 << 20;
+    private static final int WINDOW_LENGTH = 64 << 10;
     private static final int LAST_RECORD_LENGTH_MAX = JournalLimits.RECORD_LENGTH_MAX + Integer.BYTES;
 
     private final ByteBuffer bytes = BufferUtil.allocateDirectAligned(WINDOW_LENGTH, Long.BYTES);
