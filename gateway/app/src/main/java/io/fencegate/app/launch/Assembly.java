@@ -1,7 +1,9 @@
 package io.fencegate.app.launch;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
@@ -22,6 +24,7 @@ public final class Assembly implements AutoCloseable {
     }
 
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
+    private final List<Runnable> checks = new ArrayList<>();
     private final BooleanSupplier isOver;
 
     /**
@@ -47,8 +50,18 @@ public final class Assembly implements AutoCloseable {
         return part;
     }
 
+    /** Adds a check of a launched part, which stops the process if the part cannot serve any more. */
+    void addCheck(final Runnable check) {
+        checks.add(check);
+    }
+
+    /** Checks the launched parts. Call it regularly while they serve. */
+    public void checkParts() {
+        checks.forEach(Runnable::run);
+    }
+
     /**
-     * Looks for the end while something is awaited.
+     * Looks for the end, and checks the launched parts, while something is awaited.
      *
      * @throws EndedException if nothing more shall be launched
      */
@@ -56,10 +69,12 @@ public final class Assembly implements AutoCloseable {
         if (isOver.getAsBoolean()) {
             throw new EndedException();
         }
+        checkParts();
     }
 
     @Override
     public void close() {
+        checks.clear();
         CloseHelper.closeAll(launched);
         launched.clear();
     }

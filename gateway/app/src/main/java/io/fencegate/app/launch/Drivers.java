@@ -75,6 +75,7 @@ public final class Drivers {
                     MediaDriver.launch(DriverThreads.sleepUntilWoken(DriverThreads.pin(threads, context))));
             SharedMemory.protect(aeronDirectory);
             logs.ifPresent(DriverLogs::onLaunched);
+            DriverFiles.watchOwn(aeronDirectory, assembly);
             return driver;
         } catch (final ActiveDriverException active) {
             throw new CommandException(

@@ -127,6 +127,7 @@ public final class GatewayMembers {
                     .withCredentials(credentials);
             members.add(assembly.add(launch(id, aeronDirectory, gateway, floor)));
             SharedMemory.protect(aeronDirectory);
+            DriverFiles.watchOwn(aeronDirectory, assembly);
         }
         if (members.size() == 1) {
             awaitReady(members.get(0), assembly);

@@ -101,6 +101,7 @@ public final class Sequencers {
                             .toList();
             final SequencerCluster cluster = assembly.add(SequencerCluster.launch(configs, new Nodes()));
             nodeDirectories.forEach(SharedMemory::protect);
+            nodeDirectories.forEach(nodeDirectory -> DriverFiles.watchOwn(nodeDirectory, assembly));
             awaitLeader(cluster, assembly);
             return cluster.ingressEndpoints();
         } catch (final DamagedFileException damaged) {
@@ -148,6 +149,7 @@ public final class Sequencers {
                             .withThreads(thread -> threads.named(thread.label())),
                     new Nodes()));
             SharedMemory.protect(aeronDirectory);
+            DriverFiles.watchOwn(aeronDirectory, assembly);
             awaitReady(launched, members.get(node), assembly);
             return MemberEndpoints.ingressEndpoints(members);
         } catch (final DamagedFileException damaged) {

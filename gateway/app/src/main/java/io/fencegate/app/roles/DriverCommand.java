@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
             "  $ fencegate driver --dir /var/lib/fencegate",
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
-                    + " shared memory, or directory in use; 5 internal error."
+                    + " shared memory, or directory in use; 5 internal error; 6 its shared memory was deleted."
         })
 public final class DriverCommand extends RoleCommand {
     /**

@@ -7,6 +7,7 @@ import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.cores.Pinning;
 import io.fencegate.app.launch.Assembly;
+import io.fencegate.app.launch.DriverFiles;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.Endpoints;
 import io.fencegate.app.launch.GatewayDirectory;
@@ -39,7 +40,8 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, or directory in use; 4 the journal is damaged;"
-                    + " 5 internal error or failed disk sync; 6 media driver not running or lost, or a member was paused too long."
+                    + " 5 internal error or failed disk sync; 6 media driver not running or lost, shared memory"
+                    + " deleted, or a member was paused too long."
         })
 public final class GatewayCommand extends RoleCommand {
     @Option(
@@ -96,6 +98,7 @@ public final class GatewayCommand extends RoleCommand {
                 configuration,
                 keys.isPresent(),
                 terminal());
+        DriverFiles.watchShared(Path.of(aeronDirectory), assembly);
         pinning.map(Pinning::apply).ifPresent(terminal()::say);
         return new Endpoints()
                 .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)

@@ -28,6 +28,8 @@ import picocli.CommandLine.Option;
  * <p>The main thread.
  */
 public abstract class RoleCommand implements Callable<Integer> {
+    private static final long CHECK_INTERVAL_MS = 1000;
+
     private final Terminal terminal;
     private final String role;
 
@@ -113,7 +115,9 @@ public abstract class RoleCommand implements Callable<Integer> {
     private void serve(final Lifetime lifetime, final Configuration configuration, final Assembly assembly) {
         try {
             ready(launched(configuration, assembly));
-            lifetime.await();
+            while (!lifetime.await(CHECK_INTERVAL_MS)) {
+                assembly.checkParts();
+            }
             ServerLog.writeLater(Level.INFO, role + " is stopping");
         } catch (final Assembly.EndedException ended) {
             terminal.say(role + " was stopped during start-up");

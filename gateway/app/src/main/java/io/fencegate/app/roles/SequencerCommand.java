@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
                     + " not enough shared memory, or directory in use; 3 no leader elected;"
-                    + " 4 a stored file is damaged; 5 internal error; 6 the cluster was lost."
+                    + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost."
         })
 public final class SequencerCommand extends RoleCommand {
     @Option(names = "--node", paramLabel = "I", description = "Run only node I, counting from 0 in sequencer.members.")

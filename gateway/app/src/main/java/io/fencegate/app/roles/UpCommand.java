@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
                     + " shared memory, or directory in use; 3 no leader elected; 4 a stored file is damaged;"
-                    + " 5 internal error or failed disk sync; 6 the cluster was lost."
+                    + " 5 internal error or failed disk sync; 6 the cluster or the shared memory was lost."
         })
 public final class UpCommand extends RoleCommand {
     @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
