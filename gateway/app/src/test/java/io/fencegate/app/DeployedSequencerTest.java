@@ -33,15 +33,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A deployed sequencer, its nodes in processes of their own: all nodes are restarted one after the other; before that, with
- * {@code -Ddeployed.full=true}, the leader is stopped and continued, and killed and restarted. Clients that were
+ * A deployed sequencer, its nodes in processes of their own: the leader is stopped and continued, then killed and
+ * restarted, and then all nodes are restarted one after the other. Clients that were
  * there before keep their leases, their place in the queue and their watch. {@code target/failover-processes.txt} tells
  * how long the next grant took each time.
  */
 @Timeout(300)
 @Tag("full")
 class DeployedSequencerTest {
-    private static final boolean FULL = Boolean.getBoolean("deployed.full");
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Duration KEPT = Duration.ofSeconds(30);
     private static final long ROUNDING_MS = 2;
@@ -85,10 +84,8 @@ class DeployedSequencerTest {
                 ann = first;
                 bob = second;
                 begin();
-                if (FULL) {
-                    leaderStopped(nodes);
-                    leaderKilled(nodes);
-                }
+                leaderStopped(nodes);
+                leaderKilled(nodes);
                 allRestarted(nodes);
                 end();
             }
