@@ -1,12 +1,55 @@
 package io.fencegate.codecs.text;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** Decodes the text files that people edit: settings, keys and credentials. Pure functions; any thread. */
+/** Reads the text files that people edit: settings, keys and credentials. Any thread. */
 public final class TextFiles {
+    /** Parsers keep objects for each line, so a limit on bytes alone would not bound their memory. */
+    public static final int LINES_MAX = 100_000;
+
     private TextFiles() {}
+
+    /**
+     * Reads a file, a pipe or a device, and stops at a limit.
+     *
+     * @param file to read
+     * @param lengthMax in bytes
+     * @return its text, as {@link #decode} returns it
+     * @throws UnusableFileException if it is a directory, is too long or is not text
+     * @throws IOException if it cannot be read
+     */
+    public static String read(final Path file, final int lengthMax) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new UnusableFileException("is a directory, not a file: file=" + file);
+        }
+        final String text = decode(readBytes(file, lengthMax));
+        if (text.indexOf(0) >= 0) {
+            throw new UnusableFileException("is not text: file=" + file + "; save it as UTF-8");
+        }
+        if (text.lines().limit(LINES_MAX + 1).count() > LINES_MAX) {
+            throw new UnusableFileException("has too many lines: file=" + file + " linesMax=" + LINES_MAX);
+        }
+        return text;
+    }
+
+    /** A pipe or a device reports a size of 0, so the read has a limit too. */
+    private static byte[] readBytes(final Path file, final int lengthMax) throws IOException {
+        if (Files.size(file) <= lengthMax) {
+            try (InputStream in = Files.newInputStream(file)) {
+                final byte[] bytes = in.readNBytes(lengthMax + 1);
+                if (bytes.length <= lengthMax) {
+                    return bytes;
+                }
+            }
+        }
+        throw new UnusableFileException("is too long: file=" + file + " lengthMax=" + lengthMax);
+    }
 
     /**
      * Decodes UTF-16 if a byte order mark says so, else UTF-8, and Latin-1 for each line that is not valid UTF-8.

@@ -26,7 +26,7 @@ public final class Configuration {
      * @param settings that exist
      * @param sources in rising order of precedence
      * @return the configuration
-     * @throws ConfigurationException that names every unknown setting and every text that is no value
+     * @throws ConfigurationException that names the unknown settings and the invalid values, up to 20
      */
     public static Configuration of(final List<Setting<?>> settings, final List<Source> sources) {
         final Map<String, Setting<?>> byName = new LinkedHashMap<>();
@@ -54,7 +54,7 @@ public final class Configuration {
             });
         }
         if (!mistakes.isEmpty()) {
-            throw new ConfigurationException(String.join("; ", mistakes));
+            throw new ConfigurationException(ConfigurationException.list("; ", mistakes));
         }
         return new Configuration(entries);
     }
@@ -125,6 +125,9 @@ public final class Configuration {
         String nearest = "";
         int distanceLeast = Math.max(3, name.length() / 3);
         for (final String candidate : names) {
+            if (Math.abs(name.length() - candidate.length()) >= distanceLeast) {
+                continue;
+            }
             final int distance = distance(name, candidate);
             if (distance < distanceLeast) {
                 distanceLeast = distance;

@@ -1,10 +1,9 @@
 package io.fencegate.app.config;
 
 import io.fencegate.codecs.text.TextFiles;
+import io.fencegate.codecs.text.UnusableFileException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,36 +42,21 @@ public record Source(String origin, Map<String, String> values) {
      * @throws ConfigurationException if it cannot be read
      */
     public static Source file(final Path file) {
-        if (Files.isDirectory(file)) {
-            throw new ConfigurationException("the configuration is a directory, not a file: file=" + file);
-        }
-        final Set<String> repeated = new TreeSet<>();
-        final Properties properties = new Properties() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            public synchronized Object put(final Object name, final Object value) {
-                final Object before = super.put(ValueSyntax.trim((String) name), value);
-                if (before != null) {
-                    repeated.add((String) name);
-                }
-                return before;
-            }
-        };
-        try (InputStream in = Files.newInputStream(file)) {
-            final byte[] bytes = in.readNBytes(LENGTH_MAX + 1);
-            final String text = TextFiles.decode(bytes);
-            if (bytes.length > LENGTH_MAX || text.indexOf(0) >= 0) {
-                throw new IOException("expected text in UTF-8, of at most " + LENGTH_MAX + " bytes");
-            }
-            properties.load(new StringReader(text));
-        } catch (final IOException | IllegalArgumentException unreadable) {
+        final FileProperties properties = new FileProperties();
+        try {
+            properties.load(new StringReader(TextFiles.read(file, LENGTH_MAX)));
+        } catch (final UnusableFileException unusable) {
+            throw new ConfigurationException("the configuration " + unusable.getMessage());
+        } catch (final IllegalArgumentException invalid) {
+            throw new ConfigurationException(
+                    "cannot read the configuration: file=" + file + " reason=" + invalid.getMessage());
+        } catch (final IOException unreadable) {
             throw new ConfigurationException("cannot read the configuration: file=" + file + " reason="
                     + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
         }
-        if (!repeated.isEmpty()) {
+        if (!properties.repeated.isEmpty()) {
             throw new ConfigurationException("settings appear more than once in one file: file=" + file + " settings="
-                    + String.join(",", repeated) + "; keep one line of each");
+                    + ConfigurationException.list(",", properties.repeated) + "; keep one line of each");
         }
         final Map<String, String> values = new LinkedHashMap<>();
         for (final String name : properties.stringPropertyNames()) {
@@ -123,5 +107,35 @@ public record Source(String origin, Map<String, String> values) {
             }
         }
         return new Source("system property", values);
+    }
+
+    /** Notes repeated names, and refuses a file that is plainly something else before its entries are processed. */
+    private static final class FileProperties extends Properties {
+        private static final long serialVersionUID = 1L;
+        private static final int SETTINGS_MAX = 1000;
+        private static final int NAME_LENGTH_MAX = 256;
+        private static final int VALUE_LENGTH_MAX = 64 << 10;
+
+        private final transient Set<String> repeated = new TreeSet<>();
+
+        @Override
+        public synchronized Object put(final Object written, final Object value) {
+            final String name = ValueSyntax.trim((String) written);
+            if (name.length() > NAME_LENGTH_MAX) {
+                throw new IllegalArgumentException("a setting's name has more than " + NAME_LENGTH_MAX + " characters");
+            }
+            if (((String) value).length() > VALUE_LENGTH_MAX) {
+                throw new IllegalArgumentException(
+                        "the value of " + name + " has more than " + VALUE_LENGTH_MAX + " characters");
+            }
+            final Object before = super.put(name, value);
+            if (before != null) {
+                repeated.add(name);
+            }
+            if (size() > SETTINGS_MAX) {
+                throw new IllegalArgumentException("it has more than " + SETTINGS_MAX + " settings");
+            }
+            return before;
+        }
     }
 }

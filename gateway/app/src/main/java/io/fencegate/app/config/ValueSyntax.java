@@ -17,11 +17,12 @@ public final class ValueSyntax {
     private static final String QUOTES = "\"'\u201c\u201e\u2018";
     private static final Pattern QUOTED =
             Pattern.compile("(?s)(\".*?\"|'.*?'|\u201c.*?\u201d|\u2018.*?\u2019)(?:\\h+#.*)?");
-    private static final Pattern COMMENT = Pattern.compile("(?s)(?:^|\\h+)#.*");
-    private static final Pattern PATH_COMMENT = Pattern.compile("(?s)(?:^|\\h+)#(?:\\h.*|$)");
+    // The look-behinds keep a search from starting again at each character of a long run of spaces.
+    private static final Pattern COMMENT = Pattern.compile("(?s)(?:^|(?<!\\h)\\h+)#.*");
+    private static final Pattern PATH_COMMENT = Pattern.compile("(?s)(?:^|(?<!\\h)\\h+)#(?:\\h.*|$)");
     private static final Pattern POSSIBLE_COMMENT = Pattern.compile("(?:^|\\h)[#;]|\\h//|[#;]\\h|;$");
     private static final Pattern VARIABLE = Pattern.compile("^\\$\\w|\\$\\{");
-    private static final Pattern PADDING = Pattern.compile("^[\\h\\s\u200b]+|[\\h\\s\u200b]+$");
+    private static final Pattern PADDING = Pattern.compile("^[\\h\\s\u200b]+|(?<![\\h\\s\u200b])[\\h\\s\u200b]+$");
 
     private ValueSyntax() {}
 

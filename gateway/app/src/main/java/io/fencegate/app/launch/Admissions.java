@@ -68,8 +68,12 @@ public final class Admissions {
      * @throws CommandException USAGE if it is missing or holds none, or others may use it
      */
     public static CredentialBook read(final Path file) {
+        return parse(file, OwnerFile.read(file));
+    }
+
+    static CredentialBook parse(final Path file, final String text) {
         try {
-            return CredentialBook.parse(OwnerFile.read(file));
+            return CredentialBook.parse(text);
         } catch (final IllegalArgumentException noBook) {
             throw new CommandException(
                     ExitCode.USAGE, "invalid credentials file: file=" + file + " reason=" + noBook.getMessage());

@@ -21,6 +21,7 @@ import java.nio.file.attribute.FileTime;
 final class CredentialFile implements Credentials {
     private final String role;
     private final Path file;
+    private final ReloadedFile text;
     private final Principal operator;
     private final Terminal terminal;
     private volatile CredentialBook book;
@@ -41,6 +42,7 @@ final class CredentialFile implements Credentials {
         this.file = file;
         this.operator = operator;
         this.terminal = terminal;
+        text = new ReloadedFile(file, OwnerFile::read);
         book = read();
     }
 
@@ -76,7 +78,7 @@ final class CredentialFile implements Credentials {
     }
 
     private CredentialBook read() {
-        final CredentialBook read = Admissions.read(file);
+        final CredentialBook read = Admissions.parse(file, text.read());
         if (operator.isNamed() && !read.knows(operator)) {
             throw new CommandException(
                     ExitCode.USAGE,

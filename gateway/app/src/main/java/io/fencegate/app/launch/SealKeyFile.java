@@ -28,6 +28,7 @@ public final class SealKeyFile {
     private static final String RETIRED = "retired";
 
     private final Path path;
+    private final ReloadedFile file;
 
     /** One line. */
     private record Entry(SealKey key, boolean isRetired, String text) {}
@@ -39,6 +40,7 @@ public final class SealKeyFile {
      */
     public SealKeyFile(final Path path) {
         this.path = path;
+        file = new ReloadedFile(path, SealKeyFile::read);
     }
 
     /**
@@ -150,11 +152,12 @@ public final class SealKeyFile {
     }
 
     private List<String> lines() {
+        return file.read().lines().map(String::strip).toList();
+    }
+
+    private static String read(final Path path) {
         try {
-            return SecretFile.read(path, "key", OwnerFile.LENGTH_MAX)
-                    .lines()
-                    .map(String::strip)
-                    .toList();
+            return SecretFile.read(path, "key", OwnerFile.LENGTH_MAX);
         } catch (final IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {

@@ -58,6 +58,25 @@ class CredentialFileTest {
         assertEquals(List.of("root"), List.copyOf(file.book().names()));
     }
 
+    @Test
+    void aHugeFileOrAPipeInPlaceOfTheFileIsRefusedWithoutBlocking() throws Exception {
+        final Path path = directory.resolve("nodes");
+        OwnerFile.create(path, book("root").format());
+        final CredentialFile file = new CredentialFile("gateway", path, Principal.ANONYMOUS, terminal);
+
+        Files.writeString(path, "a\n".repeat(OwnerFile.LENGTH_MAX / 2));
+        assertSaid(file, "keeps the current ones: the credentials file has too many lines");
+        Files.writeString(path, "a".repeat(OwnerFile.LENGTH_MAX + 1));
+        assertSaid(file, "keeps the current ones: the credentials file is too long");
+        Files.delete(path);
+        assertEquals(
+                0,
+                new ProcessBuilder("mkfifo", "-m600", path.toString()).start().waitFor());
+        assertSaid(file, "keeps the current ones: the file was replaced by a pipe or a device");
+
+        assertEquals(List.of("root"), List.copyOf(file.book().names()));
+    }
+
     /** Looks twice: what is said is said the first time. */
     private void assertSaid(final CredentialFile file, final String expected) {
         said.reset();

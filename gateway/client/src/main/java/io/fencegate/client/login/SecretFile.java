@@ -1,8 +1,8 @@
 package io.fencegate.client.login;
 
 import io.fencegate.codecs.text.TextFiles;
+import io.fencegate.codecs.text.UnusableFileException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
  */
 public final class SecretFile {
     private static final String OVERRIDE = "FENCEGATE_ALLOW_WORLD_READABLE_SECRETS";
+    private static final int S_IFMT = 0xF000;
+    private static final int S_IFCHR = 0x2000;
 
     private SecretFile() {}
 
@@ -26,26 +28,35 @@ public final class SecretFile {
      * @param lengthMax in bytes
      * @return its text, with line feeds as line ends
      * @throws IOException if it cannot be read
-     * @throws IllegalArgumentException if it is a directory or too long, or its mode is too wide
+     * @throws IllegalArgumentException if it is a directory, is too long or is not text, or its mode is too wide
      */
     public static String read(final Path file, final String content, final int lengthMax) throws IOException {
-        if (Files.isDirectory(file)) {
-            throw new IllegalArgumentException("cannot read the " + content + " from a directory: file=" + file);
+        if (!Files.isDirectory(file)) {
+            checkMode(file, content);
         }
+        try {
+            return TextFiles.read(file, lengthMax);
+        } catch (final UnusableFileException unusable) {
+            throw new IllegalArgumentException("the " + content + " file " + unusable.getMessage(), unusable);
+        }
+    }
+
+    private static void checkMode(final Path file, final String content) throws IOException {
         final String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
         final boolean isReadOnlyForOthers = mode.matches("..-.--.--");
-        if (!isReadOnlyForOthers || mode.endsWith("r--") && !Boolean.parseBoolean(System.getenv(OVERRIDE))) {
-            throw new IllegalArgumentException("the " + content + " file is accessible to other users: file=" + file
-                    + " mode=" + mode + "; run chmod 600 '" + file + "' (640 to let its group read it)"
-                    + (isReadOnlyForOthers ? ", or set " + OVERRIDE + "=true" : ""));
+        if (isReadOnlyForOthers && (mode.endsWith("---") || Boolean.parseBoolean(System.getenv(OVERRIDE)))) {
+            return;
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            final byte[] bytes = in.readNBytes(lengthMax + 1);
-            if (bytes.length > lengthMax) {
-                throw new IllegalArgumentException(
-                        "the " + content + " file is too long: file=" + file + " lengthMax=" + lengthMax);
-            }
-            return TextFiles.decode(bytes);
+        // The advice below would break /dev/null or /dev/zero for everybody.
+        if (isCharacterDevice(file)) {
+            throw new IllegalArgumentException("the " + content + " file is a device, not a file: file=" + file);
         }
+        throw new IllegalArgumentException("the " + content + " file is accessible to other users: file=" + file
+                + " mode=" + mode + "; run chmod 600 '" + file + "' (640 to let its group read it)"
+                + (isReadOnlyForOthers ? ", or set " + OVERRIDE + "=true" : ""));
+    }
+
+    private static boolean isCharacterDevice(final Path file) throws IOException {
+        return !Files.isRegularFile(file) && ((int) Files.getAttribute(file, "unix:mode") & S_IFMT) == S_IFCHR;
     }
 }

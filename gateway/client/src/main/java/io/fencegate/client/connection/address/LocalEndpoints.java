@@ -1,12 +1,15 @@
 package io.fencegate.client.connection.address;
 
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.codecs.text.TextFiles;
+import io.fencegate.codecs.text.UnusableFileException;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.Properties;
 
@@ -15,6 +18,7 @@ public record LocalEndpoints(String aeronDirectory, String sequencer, String gat
     private static final String AERON_DIRECTORY = "client.aeron.directory";
     private static final String SEQUENCER = "client.sequencer.endpoints";
     private static final String GATEWAY = "client.gateway.channel";
+    private static final int LENGTH_MAX = 1 << 20;
 
     /** Returns the state directory that is used when none is given. */
     public static Path defaultDirectory(final Map<String, String> environment) {
@@ -31,8 +35,15 @@ public record LocalEndpoints(String aeronDirectory, String sequencer, String gat
     /** Reads the endpoints file, or throws {@link NotReachableException}. */
     public static LocalEndpoints read(final Path directory) {
         final Properties values = new Properties();
-        try (Reader reader = Files.newBufferedReader(file(directory))) {
-            values.load(reader);
+        try {
+            // Opening a pipe would block past any timeout.
+            if (Files.readAttributes(file(directory), BasicFileAttributes.class).isOther()) {
+                throw new NotReachableException(
+                        "The endpoints file is a pipe or a device, not a file: file=" + file(directory), null);
+            }
+            values.load(new StringReader(TextFiles.read(file(directory), LENGTH_MAX)));
+        } catch (final UnusableFileException unusable) {
+            throw new NotReachableException("The endpoints file " + unusable.getMessage(), null);
         } catch (final NoSuchFileException missing) {
             throw new NotReachableException(
                     "No Fencegate is running in " + directory
