@@ -414,6 +414,19 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
+     * Internal: for callers that report outages. From this call on, polls connect to the sequencer, and to a gateway
+     * that was needed in vain, even if nothing waits for them.
+     *
+     * @return {@code "sequencer"} or {@code "gateway"} while that server has no session with this client; otherwise null
+     */
+    public String unreachableServer() {
+        if (leases != null && (isClosed || !leases.checkSession())) {
+            return "sequencer";
+        }
+        return gateways != null && (isClosed || !gateways.checkSessions()) ? "gateway" : null;
+    }
+
+    /**
      * Returns the partition that has a resource.
      *
      * @param resource the resource name

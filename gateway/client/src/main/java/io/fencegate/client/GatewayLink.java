@@ -66,6 +66,7 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     private long neededNs;
     private int payloadLengthMax;
     private boolean isAsked;
+    private boolean isSessionMissed;
     private boolean isClosed;
 
     GatewayLink(final ClientConfig config, final AeronLink link, final ClientThread thread, final CallTimer timer) {
@@ -244,7 +245,13 @@ final class GatewayLink implements SessionPort, AutoCloseable {
     }
 
     private boolean isNeeded() {
-        return isAsked || writers.isAnyActive();
+        return isAsked || isSessionMissed || writers.isAnyActive();
+    }
+
+    /** Returns false from when a session is needed until there is one, and keeps connecting for that long. */
+    boolean checkSession() {
+        isSessionMissed = session() == null && refusal() == null && isNeeded();
+        return !isSessionMissed;
     }
 
     private int connect(final long nowNs) {

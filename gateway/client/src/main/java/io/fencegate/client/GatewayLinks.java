@@ -69,6 +69,14 @@ final class GatewayLinks implements AutoCloseable {
         return workCount;
     }
 
+    boolean checkSessions() {
+        boolean hasAll = true;
+        for (final GatewayLink link : links) {
+            hasAll &= link.checkSession();
+        }
+        return hasAll;
+    }
+
     String noLeader() {
         return Arrays.stream(links).map(GatewayLink::noLeader).collect(Collectors.joining());
     }

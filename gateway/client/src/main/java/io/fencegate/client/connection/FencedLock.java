@@ -1,5 +1,6 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.Callbacks;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
@@ -32,13 +33,13 @@ public final class FencedLock implements Lock {
     private final LockTable locks;
     private final Queries queries;
     private final String name;
-    private final Duration ttl;
+    private volatile LockRequest request;
 
     FencedLock(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
         this.locks = locks;
         this.queries = queries;
         this.name = name;
-        this.ttl = ttl;
+        this.request = new LockRequest(name, ttl, false);
     }
 
     /**
@@ -67,12 +68,12 @@ public final class FencedLock implements Lock {
 
     @Override
     public void lock() {
-        onAcquired(locks.acquireUninterruptibly(name, ttl));
+        onAcquired(locks.acquireUninterruptibly(request));
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        onAcquired(locks.acquire(name, ttl, Long.MAX_VALUE));
+        onAcquired(locks.acquire(request, Long.MAX_VALUE));
     }
 
     /**
@@ -83,16 +84,17 @@ public final class FencedLock implements Lock {
      */
     @Override
     public boolean tryLock() {
-        return onAcquired(locks.tryAcquire(name, ttl));
+        return onAcquired(locks.tryAcquire(request));
     }
 
     /**
      * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second, so
-     * that a short wait still acquires a free lock.
+     * that a short wait still acquires a free lock. It then logs a warning and returns false, unless
+     * {@link #throwOnOutage()} was called.
      */
     @Override
     public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {
-        return onAcquired(locks.acquire(name, ttl, unit.toNanos(time)));
+        return onAcquired(locks.acquire(request, unit.toNanos(time)));
     }
 
     /**
@@ -156,6 +158,18 @@ public final class FencedLock implements Lock {
      */
     public FencedLock onLost(final Consumer<? super LockLostException> listener) {
         lossListeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /**
+     * Makes this object's {@code tryLock} and {@code tryAcquire} throw
+     * {@link io.fencegate.client.error.NotReachableException} if their time runs out while a server is unreachable.
+     * Otherwise they then report the lock as taken.
+     *
+     * @return this lock
+     */
+    public FencedLock throwOnOutage() {
+        request = new LockRequest(name, request.ttl(), true);
         return this;
     }
 

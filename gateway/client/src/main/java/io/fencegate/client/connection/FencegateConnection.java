@@ -1,5 +1,10 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.engine.Reachability;
+import io.fencegate.client.connection.engine.Callbacks;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.connection.engine.ClientLoop;
@@ -38,6 +43,7 @@ public final class FencegateConnection implements AutoCloseable {
     private final ClientLoop loop;
     private final LockTable locks;
     private final Queries queries;
+    private final Reachability reachability;
     private final boolean hasSequencer;
 
     private FencegateConnection(final ConnectionString url, final LockService service) {
@@ -47,6 +53,7 @@ public final class FencegateConnection implements AutoCloseable {
         this.loop = new ClientLoop(new Connector(url, timeout, hasSequencer), timeout);
         this.locks = new LockTable(loop, service);
         this.queries = new Queries(loop);
+        this.reachability = new Reachability(loop, url.toString().replaceAll("\\p{Cc}", "?"));
         loop.start();
     }
 
@@ -166,6 +173,35 @@ public final class FencegateConnection implements AutoCloseable {
     /** {@return the id under which this connection holds leases} */
     public long clientId() {
         return loop.clientId();
+    }
+
+    /** {@return whether the connection reaches its servers} */
+    public ConnectionState state() {
+        if (loop.isClosed()) {
+            return ConnectionState.CLOSED;
+        }
+        return reachability.isInOutage() ? ConnectionState.DISCONNECTED : ConnectionState.CONNECTED;
+    }
+
+    /**
+     * Adds a listener that receives the current state and then each change, in order, ending with
+     * {@link ConnectionState#CLOSED}.
+     *
+     * @param listener called on a background thread, for one state at a time; it may block
+     * @return this connection
+     */
+    public FencegateConnection onStateChange(final Consumer<? super ConnectionState> listener) {
+        Objects.requireNonNull(listener, "listener");
+        final Executor serial = Callbacks.newSerialExecutor();
+        final AtomicReference<ConnectionState> reported = new AtomicReference<>();
+        reachability.observe(() -> {
+            final ConnectionState state = state();
+            if (reported.get() != state) {
+                serial.execute(() -> Callbacks.runGuarded(() -> listener.accept(state)));
+                reported.set(state);
+            }
+        });
+        return this;
     }
 
     /**

@@ -3,8 +3,11 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Token;
 
 /**
- * Thrown when a write was sent but got no response in time, so it may have been accepted. Reopen the writer: the write
- * was accepted if the gateway's last sequence is at least {@link #sequence()}, and otherwise never will be.
+ * Thrown when a write was sent but got no response in time, so it may have been accepted.
+ *
+ * <p>A {@code HeldLock} keeps retrying the write while the lock is held, so do not repeat it; its {@code read} waits for
+ * the outcome. With a {@code FencedWriter}, reopen the writer: the write was accepted if the gateway's last sequence is at
+ * least {@link #sequence()}, and otherwise never will be.
  */
 public final class WriteUnansweredException extends NotReachableException {
     private static final long serialVersionUID = 1L;
@@ -63,15 +66,52 @@ public final class WriteUnansweredException extends NotReachableException {
             final long sequenceLast,
             final String more,
             final Throwable cause) {
+        this(
+                "Reopen the writer and check the last accepted sequence before retrying.",
+                resource,
+                token,
+                sequence,
+                sequenceLast,
+                more,
+                cause);
+    }
+
+    private WriteUnansweredException(
+            final String advice,
+            final String resource,
+            final long token,
+            final long sequence,
+            final long sequenceLast,
+            final String more,
+            final Throwable cause) {
         super(
-                new Explanation(
-                        "A write received no response and may have been accepted",
-                        "Reopen the writer and check the last accepted sequence before retrying."),
+                new Explanation("A write received no response and may have been accepted", advice),
                 "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence
                         + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : "") + more,
                 cause);
         this.sequence = sequence;
         this.sequenceLast = sequenceLast;
+    }
+
+    /**
+     * Creates the exception for a write under a {@code HeldLock}, which retries the write itself.
+     *
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequence the write's sequence under its token, starting at 1
+     * @param more appended to the details, such as the state of a replicated gateway's members
+     * @return the exception
+     */
+    public static WriteUnansweredException ofHeldLock(
+            final String resource, final long token, final long sequence, final String more) {
+        return new WriteUnansweredException(
+                "Do not repeat it: it is retried while the lock is held, and read() waits for the outcome.",
+                resource,
+                token,
+                sequence,
+                sequence,
+                more,
+                null);
     }
 
     /** {@return the first sequence without a response} */

@@ -323,6 +323,11 @@ public final class LeaseCalls implements AutoCloseable {
         return leases;
     }
 
+    /** {@return whether there is a session with the sequencer} Internal: later polls start one if there is none. */
+    public boolean checkSession() {
+        return engine.checkSession();
+    }
+
     /** {@return the sequencer's login refusal, or null if there is none} */
     public LoginRefusedException refusal() {
         return engine.refusal();

@@ -229,6 +229,11 @@ final class LeaseEngine implements AutoCloseable {
         return isShared;
     }
 
+    boolean checkSession() {
+        hasBegun = true;
+        return connection.isConnected();
+    }
+
     /** Checks a limit on tasks of one kind. */
     void checkCount(final Class<? extends LeaseTask> kind, final int limit) {
         int count = 0;

@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine;
 
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -35,7 +36,7 @@ public final class Callbacks {
 
     /** Logs a failure that has no caller to receive it. An uncaught-exception handler might halt the host. */
     public static void report(final String message, final Throwable failure) {
-        System.getLogger("io.fencegate.client").log(System.Logger.Level.WARNING, message, failure);
+        ClientLog.LOGGER.log(System.Logger.Level.WARNING, message, failure);
     }
 
     /** Runs user code on this thread and logs what it throws. */
@@ -50,6 +51,17 @@ public final class Callbacks {
     /** Runs a callback at once, on a thread that runs nothing else meanwhile. */
     void execute(final Runnable callback) {
         pool.execute(() -> runGuarded(callback));
+    }
+
+    /** Returns an executor that runs one callback at a time, in order, however long each blocks. */
+    public static Executor newSerialExecutor() {
+        return new ThreadPoolExecutor(
+                0,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> daemon("fencegate-callback", task));
     }
 
     synchronized void executeInOrder(final Runnable completion) {

@@ -1,5 +1,7 @@
 package io.fencegate.client.connection.engine;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
@@ -44,6 +46,7 @@ public final class ClientLoop {
     private final ThreadLocal<IdleStrategy> idleStrategies = ThreadLocal.withInitial(ResponseIdleStrategy::new);
     private final List<Task> tasks = new ArrayList<>();
     private final Callbacks callbacks = new Callbacks();
+    private final ClientLog log = new ClientLog(callbacks);
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
@@ -69,6 +72,10 @@ public final class ClientLoop {
 
     public long clientId() {
         return locked(() -> client.clientId());
+    }
+
+    public ClientLog log() {
+        return log;
     }
 
     public boolean isClosed() {
@@ -109,6 +116,10 @@ public final class ClientLoop {
 
     Callbacks callbacks() {
         return callbacks;
+    }
+
+    boolean isSequencerUnreachable() {
+        return "sequencer".equals(client.unreachableServer());
     }
 
     long timeoutNs() {
@@ -211,6 +222,28 @@ public final class ClientLoop {
         }
     }
 
+    /** Waits uninterruptibly, and returns false if the time ran out. It starts no timer thread, which would pin the class loader. */
+    public static boolean await(final CompletableFuture<?> result, final long timeoutNs) {
+        final long beganNs = System.nanoTime();
+        boolean wasInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    result.get(timeoutNs - (System.nanoTime() - beganNs), TimeUnit.NANOSECONDS);
+                    return true;
+                } catch (final InterruptedException interrupted) {
+                    wasInterrupted = true;
+                } catch (final ExecutionException | TimeoutException noResult) {
+                    return result.isDone();
+                }
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     private void run() {
         try {
             client = source.connect();
@@ -289,6 +322,12 @@ public final class ClientLoop {
         final long beganNs = System.nanoTime();
         while (!locked(tasks::isEmpty) && System.nanoTime() - beganNs < CLOSE_TIMEOUT_NS) {
             idle(locked(this::cycle));
+        }
+        if (!locked(tasks::isEmpty)) {
+            log.post(
+                    System.Logger.Level.WARNING,
+                    ClientLog.Topic.GIVE_UP,
+                    "Closed the connection before all releases were confirmed. Those leases are left to expire.");
         }
     }
 

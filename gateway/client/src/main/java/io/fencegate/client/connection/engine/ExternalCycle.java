@@ -40,6 +40,11 @@ final class ExternalCycle implements LockCycle {
     }
 
     @Override
+    public String awaitedServer() {
+        return state == State.OPENING ? "gateway" : "lock service";
+    }
+
+    @Override
     public boolean isResting() {
         return state == State.HELD && !tenure.isWriting();
     }

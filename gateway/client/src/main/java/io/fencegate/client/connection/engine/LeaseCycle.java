@@ -73,6 +73,11 @@ final class LeaseCycle implements LockCycle {
     }
 
     @Override
+    public String awaitedServer() {
+        return state == State.OPENING && !tenure.isOpen() ? "gateway" : "sequencer";
+    }
+
+    @Override
     public boolean isResting() {
         return state == State.HELD && !tenure.isWriting() && waiter.ttl.toSeconds() >= 1;
     }
@@ -147,7 +152,8 @@ final class LeaseCycle implements LockCycle {
             return onGranted(acquire.lease());
         } catch (final DeniedException taken) {
             mayBeGranted = false;
-            if (!waiter.mayWait) {
+            if (!waiter.mayWait && isWanted()) {
+                waiter.outage = null;
                 waiter.result.complete(null);
             }
             return isWanted() ? after(RETRY_NS, State.ACQUIRE) : State.FINISH;

@@ -8,6 +8,9 @@ interface LockCycle {
     /** The tenure, or null before the lock is granted. */
     Tenure tenure();
 
+    /** The server whose response the cycle is waiting for. */
+    String awaitedServer();
+
     boolean isResting();
 
     /** Whether nothing can be left of the lock. */

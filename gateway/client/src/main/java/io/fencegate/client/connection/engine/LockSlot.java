@@ -1,5 +1,6 @@
 package io.fencegate.client.connection.engine;
 
+import io.fencegate.client.error.NotReachableException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Function;
@@ -42,9 +43,30 @@ final class LockSlot implements Task {
 
     void stopWaiting(final Waiter waiter) {
         waiter.mayWait = false;
-        if (isOwned() || waiters.peek() != waiter) {
+        if (isOwned()) {
+            withdraw(waiter);
+            return;
+        }
+        if (loop.isSequencerUnreachable()) {
+            // A place in a queue says nothing about the lock now. A response within the grace period clears this.
+            waiter.outage = outage("sequencer");
+        }
+        if (waiters.peek() != waiter) {
             withdraw(waiter);
         }
+    }
+
+    /** Ends a wait for which no server has said whether the lock is free. */
+    void giveUp(final Waiter waiter) {
+        waiter.outage = outage(cycle == null ? "sequencer" : cycle.awaitedServer());
+        withdraw(waiter);
+    }
+
+    private NotReachableException outage(final String server) {
+        return new NotReachableException(
+                "Gave up on a lock that may be free, because the " + server + " did not respond: resource=" + name
+                        + ". Check that it is running and reachable.",
+                null);
     }
 
     void withdraw(final Waiter waiter) {

@@ -1,7 +1,6 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.external.LockService;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -38,37 +37,48 @@ public final class LockTable {
         this.service = service;
     }
 
-    public Tenure acquireUninterruptibly(final String name, final Duration ttl) {
-        return ClientLoop.join(enqueue(name, ttl, true).result);
+    public Tenure acquireUninterruptibly(final LockRequest request) {
+        return outcomeOf(enqueue(request, true));
     }
 
     /** Returns null if the lock is taken. */
-    public Tenure tryAcquire(final String name, final Duration ttl) {
-        return ClientLoop.join(enqueue(name, ttl, false).result);
+    public Tenure tryAcquire(final LockRequest request) {
+        return outcomeOf(enqueue(request, false));
     }
 
     /** Returns null if the time runs out. */
-    public Tenure acquire(final String name, final Duration ttl, final long waitNs) throws InterruptedException {
+    public Tenure acquire(final LockRequest request, final long waitNs) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        final Waiter waiter = enqueue(name, ttl, waitNs > 0);
+        final Waiter waiter = enqueue(request, waitNs > 0);
         try {
             if (!await(waiter, waitNs)) {
-                updateIfWaiting(name, waiter, LockSlot::stopWaiting);
+                updateIfWaiting(waiter, LockSlot::stopWaiting);
                 if (!await(waiter, GRACE_NS)) {
-                    updateIfWaiting(name, waiter, LockSlot::withdraw);
+                    updateIfWaiting(waiter, LockSlot::giveUp);
                 }
             }
         } catch (final InterruptedException interrupted) {
-            updateIfWaiting(name, waiter, LockSlot::withdraw);
+            updateIfWaiting(waiter, LockSlot::withdraw);
             final Tenure granted = waiter.result.exceptionally(failure -> null).join();
             if (granted != null) {
                 granted.release();
             }
             throw interrupted;
         }
-        return ClientLoop.join(waiter.result);
+        return outcomeOf(waiter);
+    }
+
+    private Tenure outcomeOf(final Waiter waiter) {
+        final Tenure tenure = ClientLoop.join(waiter.result);
+        if (tenure == null && waiter.outage != null) {
+            loop.log().warn(ClientLog.Topic.GIVE_UP, waiter.outage.getMessage());
+            if (waiter.request.throwsOnOutage()) {
+                throw waiter.outage;
+            }
+        }
+        return tenure;
     }
 
     /** Returns the calling thread's tenure, even if it is lost, or null. */
@@ -84,11 +94,11 @@ public final class LockTable {
         return loop.locked(slots::size);
     }
 
-    private Waiter enqueue(final String name, final Duration ttl, final boolean mayWait) {
-        final Waiter waiter = new Waiter(ttl, mayWait);
+    private Waiter enqueue(final LockRequest request, final boolean mayWait) {
+        final Waiter waiter = new Waiter(request, mayWait);
         loop.update(() -> {
             loop.checkOpen();
-            slots.computeIfAbsent(name, this::newSlot).add(waiter);
+            slots.computeIfAbsent(request.name(), this::newSlot).add(waiter);
         });
         return waiter;
     }
@@ -105,10 +115,10 @@ public final class LockTable {
                 : new ExternalCycle(loop, service, name, waiter);
     }
 
-    private void updateIfWaiting(final String name, final Waiter waiter, final BiConsumer<LockSlot, Waiter> change) {
+    private void updateIfWaiting(final Waiter waiter, final BiConsumer<LockSlot, Waiter> change) {
         loop.update(() -> {
             if (!waiter.result.isDone()) {
-                change.accept(slots.get(name), waiter);
+                change.accept(slots.get(waiter.request.name()), waiter);
             }
         });
     }

@@ -109,8 +109,13 @@ public final class Tenure {
             if (writes != null) {
                 writes.awaitPending();
             }
-            released.completeOnTimeout(null, loop.timeoutNs(), TimeUnit.NANOSECONDS)
-                    .join();
+            if (!ClientLoop.await(released, loop.timeoutNs())) {
+                loop.log()
+                        .warn(
+                                ClientLog.Topic.GIVE_UP,
+                                "A release was not confirmed in time, and continues in the background: resource="
+                                        + grant.resource());
+            }
         }
     }
 
@@ -163,6 +168,9 @@ public final class Tenure {
             lossListeners.forEach(this::notifyLost);
             lossListeners.clear();
             ended.complete(null);
+            if (!reason.equals(ClientLoop.CLOSED)) {
+                loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.LOST_LOCK, lostException().getMessage());
+            }
         }
     }
 

@@ -221,13 +221,15 @@ public final class WritePipeline {
 
     private void timeOutOldest() {
         final Write write = pending.remove();
-        timedOut++;
-        complete(write, null, unanswered(write.sequence()));
+        final FencegateException failure = unanswered(write.sequence());
+        if (timedOut++ == 0) {
+            loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, failure.getMessage());
+        }
+        complete(write, null, failure);
     }
 
     private FencegateException unanswered(final long sequence) {
-        return new WriteUnansweredException(
-                writer.resource(), token(), sequence, sequence, loop.noLeaderReport(), null);
+        return WriteUnansweredException.ofHeldLock(writer.resource(), token(), sequence, loop.noLeaderReport());
     }
 
     private void onResponse(final Receipt receipt, final FencegateException failure) {

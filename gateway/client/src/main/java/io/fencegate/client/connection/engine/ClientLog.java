@@ -1,0 +1,74 @@
+package io.fencegate.client.connection.engine;
+
+import java.lang.System.Logger.Level;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One connection's messages to the logger {@code io.fencegate.client}. Thread-safe.
+ *
+ * <p>Each topic has its own rate limit, so that a thousand lost locks neither flood the log nor hide their cause.
+ */
+public final class ClientLog {
+    static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
+
+    private static final int MESSAGES_MAX = 10;
+    private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The kinds of message that share a rate limit. */
+    public enum Topic {
+        CONNECTION,
+        LOST_LOCK,
+        GIVE_UP,
+        MISUSE
+    }
+
+    private final Map<Topic, Window> windows = new EnumMap<>(Topic.class);
+    private final Callbacks callbacks;
+
+    ClientLog(final Callbacks callbacks) {
+        this.callbacks = callbacks;
+    }
+
+    /** Logs on this thread, which must not hold the loop's mutex: a log handler is user code. */
+    public void warn(final Topic topic, final String message) {
+        final String admitted = admit(topic, message);
+        if (admitted != null) {
+            Callbacks.runGuarded(() -> LOGGER.log(Level.WARNING, admitted));
+        }
+    }
+
+    /** Logs in the background, in call order. */
+    void post(final Level level, final Topic topic, final String message) {
+        final String admitted = admit(topic, message);
+        if (admitted != null) {
+            callbacks.executeInOrder(() -> LOGGER.log(level, admitted));
+        }
+    }
+
+    private synchronized String admit(final Topic topic, final String message) {
+        return windows.computeIfAbsent(topic, unused -> new Window()).admit(message);
+    }
+
+    /** Counts one topic's messages. */
+    private static final class Window {
+        private long beganNs = System.nanoTime();
+        private long count;
+
+        /** Returns the text to log, or null if it is over the limit. */
+        String admit(final String message) {
+            if (System.nanoTime() - beganNs > WINDOW_NS) {
+                final long omitted = count - MESSAGES_MAX;
+                beganNs = System.nanoTime();
+                count = 1;
+                return omitted > 0 ? message + " (" + omitted + " similar messages were omitted.)" : message;
+            }
+            count++;
+            if (count == MESSAGES_MAX) {
+                return message + " (Similar messages are omitted for up to a minute.)";
+            }
+            return count < MESSAGES_MAX ? message : null;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.fencegate.client.connection.engine;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Tracks whether a connection reaches its servers, and logs the changes. Public methods are thread-safe. */
+public final class Reachability implements Task {
+    /** A shorter gap, as in a failover or while a first session starts, is not an outage. */
+    private static final long OUTAGE_MIN_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final List<Runnable> observers = new ArrayList<>();
+    private final ClientLoop loop;
+    private final String description;
+    private long reachedNs = System.nanoTime();
+    private boolean wasReached = true;
+    private String reported;
+
+    /** {@code description} names the connection in the log, and must not hold a secret. */
+    public Reachability(final ClientLoop loop, final String description) {
+        this.loop = loop;
+        this.description = description;
+        loop.add(this);
+    }
+
+    public boolean isInOutage() {
+        return loop.locked(() -> reported != null);
+    }
+
+    /** Runs library code with the loop's mutex: now, after each change, and when the connection closes. */
+    public void observe(final Runnable observer) {
+        loop.update(() -> {
+            observers.add(observer);
+            observer.run();
+        });
+    }
+
+    @Override
+    public boolean work(final long nowNs) {
+        if (loop.isClosed()) {
+            return false;
+        }
+        final String server = loop.client().unreachableServer();
+        if (server == null && reported != null) {
+            final long outageMs = TimeUnit.NANOSECONDS.toMillis(nowNs - reachedNs);
+            report(null, Level.INFO, "Reconnected to Fencegate: outageMs=" + outageMs);
+        }
+        if (server == null || wasReached) {
+            reachedNs = nowNs;
+        } else if (!server.equals(reported) && nowNs - reachedNs > OUTAGE_MIN_NS) {
+            report(server, Level.WARNING, "The " + server + " is unreachable; reconnecting: unreachable=" + server);
+        }
+        wasReached = server == null;
+        return false;
+    }
+
+    private void report(final String server, final Level level, final String message) {
+        loop.log().post(level, ClientLog.Topic.CONNECTION, message + " connection=" + description);
+        reported = server;
+        observers.forEach(Runnable::run);
+    }
+
+    @Override
+    public boolean isResting() {
+        return true;
+    }
+
+    @Override
+    public boolean isDone() {
+        return loop.isClosed() && observers.isEmpty();
+    }
+
+    @Override
+    public void onClosing() {
+        observers.forEach(Runnable::run);
+        observers.clear();
+    }
+
+    @Override
+    public void onClientGone(final String reason) {
+        if (!loop.isClosed() && reported == null) {
+            report("client", Level.WARNING, "Reconnecting to Fencegate, because " + reason + ":");
+        }
+    }
+}
