@@ -37,7 +37,10 @@ public final class Candidate implements AutoCloseable {
     /** {@return whether this candidate is the leader, by this process's clock} */
     public boolean isLeader() {
         final Round current = round;
-        return current != null && current.held != null && !current.ended.isDone() && current.held.isHeld();
+        return current != null
+                && current.held != null
+                && !current.ended.isDone()
+                && current.held.tenure().isHeld();
     }
 
     /** Steps down, if this is the leader, and queues again. It does not wait for the callbacks or the release. */
@@ -135,7 +138,7 @@ public final class Candidate implements AutoCloseable {
                 Callbacks.runGuarded(listener::onRevoked);
                 // Includes holds that the callbacks left open: the next round needs a new token.
                 while (lock.holdCount() > 0) {
-                    held.tenure().release();
+                    lock.unlock();
                 }
             }
         }

@@ -1,7 +1,7 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.Callbacks;
+import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
@@ -24,7 +24,12 @@ import java.util.function.Consumer;
  * {@link io.fencegate.client.error.NotReachableException}. Waiting continues through a sequencer outage.
  *
  * <p>A lock can be lost while it is held, and is never reacquired silently: writes and reentrant acquires then throw
- * {@link LockLostException}. It must still be unlocked, and excludes this connection's other threads until then.
+ * {@link LockLostException}. Unlock it as usual; until then it excludes this connection's other threads. A holder that has
+ * seen the loss through {@link #isHeldByCurrentThread()} or {@link HeldLock#isHeld()} may skip the unlock: its next acquire
+ * starts a new tenure, and other threads are excluded for only three more seconds.
+ *
+ * <p>If a thread ends without unlocking and no open {@link HeldLock} is reachable, the lock is released with a warning. To
+ * hand a lock to another thread, use a {@link FencedMutex}.
  *
  * <p>Thread-safe. Between the threads of one connection, an unlock happens-before the next lock.
  */
@@ -39,7 +44,7 @@ public final class FencedLock implements Lock {
         this.locks = locks;
         this.queries = queries;
         this.name = name;
-        this.request = new LockRequest(name, ttl, false);
+        this.request = new LockRequest(name, ttl, true, false);
     }
 
     /**
@@ -135,13 +140,15 @@ public final class FencedLock implements Lock {
      * @throws IllegalMonitorStateException if this thread has not acquired the lock
      */
     public long token() {
-        return tenure().grant().token();
+        final Tenure tenure = tenure();
+        tenure.checkUse(tenure.latestHold());
+        return tenure.grant().token();
     }
 
     /** {@return whether this thread has acquired the lock and has not lost it} */
     public boolean isHeldByCurrentThread() {
         final Tenure tenure = locks.ofCurrentThread(name);
-        return tenure != null && tenure.isHeld();
+        return tenure != null && tenure.isHeldBy(tenure.latestHold());
     }
 
     /** {@return how many times this thread still has to unlock} */
@@ -169,7 +176,7 @@ public final class FencedLock implements Lock {
      * @return this lock
      */
     public FencedLock throwOnOutage() {
-        request = new LockRequest(name, request.ttl(), true);
+        request = new LockRequest(name, request.ttl(), true, true);
         return this;
     }
 
@@ -195,7 +202,8 @@ public final class FencedLock implements Lock {
     }
 
     private Tenure tenure() {
-        final Tenure tenure = locks.ofCurrentThread(name);
+        final Tenure current = locks.ofCurrentThread(name);
+        final Tenure tenure = current != null ? current : locks.displacedOfCurrentThread(name);
         if (tenure == null) {
             throw new IllegalMonitorStateException(
                     "Thread " + Thread.currentThread().getName() + " does not hold the lock " + name + ".");

@@ -1,15 +1,12 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.connection.engine.Reachability;
-import io.fencegate.client.connection.engine.Callbacks;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.LastRecord;
+import io.fencegate.client.connection.engine.Callbacks;
 import io.fencegate.client.connection.engine.ClientLoop;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.connection.engine.Reachability;
 import io.fencegate.client.external.LockService;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.core.grant.ResourceName;
@@ -19,6 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * A thread-safe connection that provides locks, leader elections and fenced writes. One per process is enough.
@@ -127,10 +127,32 @@ public final class FencegateConnection implements AutoCloseable {
      */
     public FencedLock lock(final String name, final Duration ttl) {
         checkName(name);
-        if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
-            throw new IllegalArgumentException("The TTL must be from 50 ms to 24 h: ttl=" + ttl);
-        }
+        checkTtl(ttl);
         return new FencedLock(locks, queries, name, ttl);
+    }
+
+    /**
+     * Returns a non-reentrant lock with the connection's TTL, 30 s by default. It does not acquire the lock.
+     *
+     * @param name 1 to 128 bytes of UTF-8 without control characters
+     * @return the mutex
+     */
+    public FencedMutex mutex(final String name) {
+        return mutex(name, url.ttl().orElse(TTL_DEFAULT));
+    }
+
+    /**
+     * Returns a non-reentrant lock without acquiring it. It is the same lock as {@link #lock} returns for the name.
+     *
+     * @param name 1 to 128 bytes of UTF-8 without control characters
+     * @param ttl how long the lease outlives its last renewal, 50 ms to 24 h
+     * @return the mutex
+     * @throws IllegalArgumentException if the name or TTL is invalid
+     */
+    public FencedMutex mutex(final String name, final Duration ttl) {
+        checkName(name);
+        checkTtl(ttl);
+        return new FencedMutex(locks, queries, name, ttl);
     }
 
     /**
@@ -222,6 +244,12 @@ public final class FencegateConnection implements AutoCloseable {
 
     int activeNames() {
         return locks.size();
+    }
+
+    private static void checkTtl(final Duration ttl) {
+        if (ttl.compareTo(TTL_MIN) < 0 || ttl.compareTo(TTL_MAX) > 0) {
+            throw new IllegalArgumentException("The TTL must be from 50 ms to 24 h: ttl=" + ttl);
+        }
     }
 
     private void checkName(final String name) {

@@ -2,29 +2,41 @@ package io.fencegate.client.connection;
 
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.Receipt;
+import io.fencegate.client.connection.engine.Holds;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
+import io.fencegate.client.connection.engine.WritePipeline;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.core.grant.Token;
+import java.lang.ref.Reference;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * One hold on a {@link FencedLock}. Any thread may use or close it.
+ * One hold on a {@link FencedMutex} or a {@link FencedLock}. Any thread may use or close it.
+ *
+ * <p>Reentrant holds of a {@link FencedLock} share a token and do not exclude each other. Once one is used on another
+ * thread than the one that acquired it, {@link #token()}, reads and writes of the others throw
+ * {@link IllegalStateException}. Use a {@link FencedMutex} to hand locks to other threads.
  *
  * <p>Reads and writes are bounded by the connection's timeout. They ignore interrupts and preserve the flag. They throw
  * {@link IllegalStateException} after the lock is released, or if the connection has no gateway.
  */
 public final class HeldLock implements AutoCloseable {
-    private final AtomicBoolean isClosed = new AtomicBoolean();
+    /** Keeps the tenure from counting as abandoned. Null once this handle is closed. */
+    private final AtomicReference<Object> pin;
+
     private final Tenure tenure;
+    private final Holds.Hold hold;
     private final Queries queries;
 
     HeldLock(final Tenure tenure, final Queries queries) {
+        this.pin = new AtomicReference<>(tenure.pin());
         this.tenure = tenure;
+        this.hold = tenure.latestHold();
         this.queries = queries;
     }
 
@@ -35,6 +47,7 @@ public final class HeldLock implements AutoCloseable {
 
     /** {@return the fencing token, which is higher than that of every earlier tenure} */
     public long token() {
+        tenure.checkUse(hold);
         return tenure.grant().token();
     }
 
@@ -44,7 +57,7 @@ public final class HeldLock implements AutoCloseable {
      * @return false once the lock is lost or released
      */
     public boolean isHeld() {
-        return tenure.isHeld();
+        return tenure.isHeldBy(hold);
     }
 
     /**
@@ -72,7 +85,7 @@ public final class HeldLock implements AutoCloseable {
      * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
      */
     public Receipt write(final byte[] payload) {
-        return tenure.writes().write(payload);
+        return writes().write(payload);
     }
 
     /**
@@ -82,7 +95,7 @@ public final class HeldLock implements AutoCloseable {
      * @return the deletion's sequence and journal position
      */
     public Receipt delete() {
-        return tenure.writes().delete();
+        return writes().delete();
     }
 
     /**
@@ -97,7 +110,7 @@ public final class HeldLock implements AutoCloseable {
      * @throws io.fencegate.client.error.NotReachableException if no room became free in time
      */
     public CompletableFuture<Receipt> writeAsync(final byte[] payload) {
-        return tenure.writes().writeAsync(payload);
+        return writes().writeAsync(payload);
     }
 
     /**
@@ -105,7 +118,7 @@ public final class HeldLock implements AutoCloseable {
      * writes are rejected until this is called, so that no gap goes unnoticed.
      */
     public void flush() {
-        tenure.writes().flush();
+        writes().flush();
     }
 
     /**
@@ -118,7 +131,7 @@ public final class HeldLock implements AutoCloseable {
      */
     public Optional<LastRecord> read() {
         tenure.checkHeld();
-        tenure.writes().awaitSettled();
+        writes().awaitSettled();
         return queries.read(name());
     }
 
@@ -128,17 +141,24 @@ public final class HeldLock implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!isClosed.getAndSet(true)) {
-            tenure.release();
+        final Object pinned = pin.getAndSet(null);
+        if (pinned != null) {
+            tenure.release(hold);
+            Reference.reachabilityFence(pinned);
         }
     }
 
     @Override
     public String toString() {
-        return "HeldLock[" + name() + " token=" + Token.describe(token()) + "]";
+        return "HeldLock[" + name() + " token=" + Token.describe(tenure.grant().token()) + "]";
     }
 
     Tenure tenure() {
         return tenure;
+    }
+
+    private WritePipeline writes() {
+        tenure.checkUse(hold);
+        return tenure.writes();
     }
 }

@@ -67,9 +67,12 @@ class ReportingTest {
 
         kit.stopSequencer();
         try {
-            final Future<?> strict = spawn(() -> gate.lock("strict").throwOnOutage().tryLock(0, TimeUnit.SECONDS));
+            final Future<?> strict =
+                    spawn(() -> gate.lock("strict").throwOnOutage().tryLock(0, TimeUnit.SECONDS));
             assertEquals(Optional.empty(), gate.lock("lenient{0}").tryAcquire(Duration.ofMillis(1)));
-            assertEquals(1, log.lines("WARNING", "may be free", "resource=lenient{0}").size());
+            assertEquals(
+                    1,
+                    log.lines("WARNING", "may be free", "resource=lenient{0}").size());
             assertInstanceOf(NotReachableException.class, failureOf(strict));
             assertEquals(ConnectionState.DISCONNECTED, states.take());
             log.await("WARNING", "unreachable=sequencer");

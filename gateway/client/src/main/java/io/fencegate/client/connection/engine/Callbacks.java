@@ -1,9 +1,9 @@
 package io.fencegate.client.connection.engine;
 
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -56,12 +56,7 @@ public final class Callbacks {
     /** Returns an executor that runs one callback at a time, in order, however long each blocks. */
     public static Executor newSerialExecutor() {
         return new ThreadPoolExecutor(
-                0,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> daemon("fencegate-callback", task));
+                0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> daemon("fencegate-callback", task));
     }
 
     synchronized void executeInOrder(final Runnable completion) {

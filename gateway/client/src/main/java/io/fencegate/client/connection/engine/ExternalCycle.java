@@ -92,8 +92,7 @@ final class ExternalCycle implements LockCycle {
             return release();
         }
         final FencegateException refusal = tenure.stopCause();
-        if (refusal == null && tenure.tryBegin()) {
-            waiter.result.complete(tenure);
+        if (refusal == null && tenure.tryBegin(waiter)) {
             return State.HELD;
         }
         if (refusal == null && nowNs - openedNs <= loop.timeoutNs()) {

@@ -199,8 +199,7 @@ final class LeaseCycle implements LockCycle {
             fail(refusal);
             return State.RELEASE;
         }
-        if (tenure.tryBegin()) {
-            waiter.result.complete(tenure);
+        if (tenure.tryBegin(waiter)) {
             return State.HELD;
         }
         if (nowNs - openedNs > loop.timeoutNs() && (!tenure.isOpen() || waiter.isTry)) {

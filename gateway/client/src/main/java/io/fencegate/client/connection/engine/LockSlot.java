@@ -1,9 +1,8 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.error.NotReachableException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.function.Function;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /**
  * The queue of one connection's threads for one name. Guarded by the loop's mutex.
@@ -12,28 +11,30 @@ import java.util.function.Function;
  * {@link LockCycle} at a time, to its end: that gives every tenure a new token.
  */
 final class LockSlot implements Task {
-    private final Deque<Waiter> waiters = new ArrayDeque<>();
+    private final Set<Waiter> waiters = new LinkedHashSet<>();
     private final ClientLoop loop;
     private final String name;
-    private final Function<Waiter, LockCycle> cycles;
-    private final Runnable onDone;
+    private final LockTable table;
+    private Waiter first;
     private LockCycle cycle;
     private Tenure tenure;
+    private boolean isDisplaced;
     private boolean isDone;
 
-    LockSlot(
-            final ClientLoop loop, final String name, final Function<Waiter, LockCycle> cycles, final Runnable onDone) {
+    LockSlot(final ClientLoop loop, final String name, final LockTable table) {
         this.loop = loop;
         this.name = name;
-        this.cycles = cycles;
-        this.onDone = onDone;
+        this.table = table;
     }
 
     void add(final Waiter waiter) {
-        if (ownedBy(waiter.thread) != null) {
-            tenure.reenter();
-            waiter.result.complete(tenure);
-            return;
+        if (waiter.thread != null && ownedBy(waiter.thread) != null) {
+            if (!tenure.isLossSeen()) {
+                tenure.reenter();
+                waiter.result.complete(tenure);
+                return;
+            }
+            displace();
         }
         waiters.add(waiter);
         if (!waiter.mayWait) {
@@ -51,7 +52,7 @@ final class LockSlot implements Task {
             // A place in a queue says nothing about the lock now. A response within the grace period clears this.
             waiter.outage = outage("sequencer");
         }
-        if (waiters.peek() != waiter) {
+        if (firstWaiter() != waiter) {
             withdraw(waiter);
         }
     }
@@ -78,9 +79,15 @@ final class LockSlot implements Task {
         return isOwned() && tenure.owner() == thread ? tenure : null;
     }
 
-    /** A lost lock still excludes local threads until its owner unlocks it. */
+    /** A lost lock still excludes local threads until it is unlocked or displaced. */
     private boolean isOwned() {
-        return tenure != null && tenure.holdCount() > 0;
+        return tenure != null && tenure.holdCount() > 0 && !isDisplaced;
+    }
+
+    /** Frees the name from a lost tenure whose holder may never unlock it. */
+    private void displace() {
+        table.onDisplaced(tenure);
+        isDisplaced = true;
     }
 
     @Override
@@ -90,9 +97,18 @@ final class LockSlot implements Task {
             hasProgress = cycle.work(nowNs);
             tenure = cycle.tenure();
         }
+        if (isOwned()) {
+            tenure.endIfAbandoned();
+        }
+        if (isOwned() && tenure.isUnlockOverdue(nowNs)) {
+            displace();
+        }
         final Waiter next = nextWaiter(nowNs);
         if (cycle != null && !cycle.isDone()) {
             return hasProgress;
+        }
+        if (isDisplaced) {
+            tenure.dropWrites();
         }
         if (loop.isClosed()) {
             // The entry stays in the table, so that the owner can still unlock.
@@ -100,19 +116,27 @@ final class LockSlot implements Task {
             isDone = true;
         } else if (!isOwned() && next == null) {
             isDone = true;
-            onDone.run();
+            table.remove(name);
         } else if (!isOwned()) {
-            cycle = cycles.apply(next);
+            cycle = table.newCycle(next);
+            tenure = null;
+            isDisplaced = false;
             hasProgress |= cycle.work(nowNs);
+            tenure = cycle.tenure();
         }
         return hasProgress;
     }
 
-    private Waiter nextWaiter(final long nowNs) {
-        while (!waiters.isEmpty() && waiters.peek().result.isDone()) {
-            waiters.remove();
+    private Waiter firstWaiter() {
+        while (first == null ? !waiters.isEmpty() : first.result.isDone()) {
+            waiters.remove(first);
+            first = waiters.isEmpty() ? null : waiters.iterator().next();
         }
-        final Waiter next = waiters.peek();
+        return first;
+    }
+
+    private Waiter nextWaiter(final long nowNs) {
+        final Waiter next = firstWaiter();
         // A tryLock() must not wait forever for an earlier cycle that cannot reach the sequencer.
         if (next != null
                 && next.isTry

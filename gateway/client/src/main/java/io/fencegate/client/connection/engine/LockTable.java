@@ -1,13 +1,17 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.external.LockService;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** The locks of one connection. A name has an entry only while it is held, awaited or being released. Thread-safe. */
 public final class LockTable {
@@ -17,6 +21,13 @@ public final class LockTable {
     /** Below the polling client's 256 pending acquires, so that long waits cannot block free locks. */
     private static final int QUEUED_MAX = 192;
 
+    /** As many as a connection can hold, and so lose, at once. */
+    private static final int DISPLACED_MAX = 1_024;
+
+    /** Lost tenures that no longer exclude anybody, but that their threads may still unlock. Newest first. */
+    private final Deque<Tenure> displaced = new ArrayDeque<>();
+
+    private final Timers timers;
     private final Map<String, LockSlot> slots = new HashMap<>();
     private final Semaphore queuePermits = new Semaphore(QUEUED_MAX);
     private final ClientLoop loop;
@@ -35,6 +46,8 @@ public final class LockTable {
     public LockTable(final ClientLoop loop, final LockService service) {
         this.loop = loop;
         this.service = service;
+        this.timers = new Timers(loop);
+        loop.add(timers);
     }
 
     public Tenure acquireUninterruptibly(final LockRequest request) {
@@ -70,6 +83,54 @@ public final class LockTable {
         return outcomeOf(waiter);
     }
 
+    /** Like {@link #acquire}, but returns at once. {@code value} makes the future's value from the tenure or null. */
+    public <T> CompletableFuture<T> acquireAsync(
+            final LockRequest request, final long waitNs, final Function<Tenure, T> value) {
+        final Waiter waiter = new Waiter(request, waitNs > 0);
+        final AcquireFuture<T> future = new AcquireFuture<>(() -> updateIfWaiting(waiter, LockSlot::withdraw));
+        final Runnable delivery = () -> deliver(waiter, future, value);
+        try {
+            loop.update(() -> {
+                enqueue(waiter);
+                final Runnable cancelTimers = limitWait(waiter, waitNs);
+                waiter.result.whenComplete((tenure, failure) -> {
+                    cancelTimers.run();
+                    // Work under a lock gets its own thread. Thousands of failures at once must not.
+                    if (tenure != null) {
+                        loop.callbacks().execute(delivery);
+                    } else {
+                        loop.callbacks().executeInOrder(delivery);
+                    }
+                });
+            });
+        } catch (final IllegalStateException closed) {
+            future.completeExceptionally(closed);
+        }
+        return future;
+    }
+
+    /** Ends a wait as {@link #acquire} does, and returns what cancels that. */
+    private Runnable limitWait(final Waiter waiter, final long waitNs) {
+        final Timers.Timer stop = timers.schedule(waitNs, () -> updateIfWaiting(waiter, LockSlot::stopWaiting));
+        final Timers.Timer giveUp =
+                timers.scheduleAfter(stop, GRACE_NS, () -> updateIfWaiting(waiter, LockSlot::giveUp));
+        return () -> {
+            timers.cancel(stop);
+            timers.cancel(giveUp);
+        };
+    }
+
+    private <T> void deliver(final Waiter waiter, final AcquireFuture<T> future, final Function<Tenure, T> value) {
+        try {
+            final Tenure tenure = outcomeOf(waiter);
+            if (!future.deliver(value.apply(tenure)) && tenure != null) {
+                loop.update(() -> tenure.drop(tenure.latestHold()));
+            }
+        } catch (final RuntimeException failure) {
+            future.completeExceptionally(failure);
+        }
+    }
+
     private Tenure outcomeOf(final Waiter waiter) {
         final Tenure tenure = ClientLoop.join(waiter.result);
         if (tenure == null && waiter.outage != null) {
@@ -89,6 +150,16 @@ public final class LockTable {
         });
     }
 
+    /** Returns the calling thread's lost tenure that no longer excludes anybody and is not unlocked yet, or null. */
+    public Tenure displacedOfCurrentThread(final String name) {
+        return loop.locked(() -> displaced.stream()
+                .filter(tenure -> tenure.owner() == Thread.currentThread()
+                        && tenure.holdCount() > 0
+                        && tenure.grant().resource().equals(name))
+                .findFirst()
+                .orElse(null));
+    }
+
     /** Returns the number of names that use memory. */
     public int size() {
         return loop.locked(slots::size);
@@ -96,20 +167,37 @@ public final class LockTable {
 
     private Waiter enqueue(final LockRequest request, final boolean mayWait) {
         final Waiter waiter = new Waiter(request, mayWait);
-        loop.update(() -> {
-            loop.checkOpen();
-            slots.computeIfAbsent(request.name(), this::newSlot).add(waiter);
-        });
+        loop.update(() -> enqueue(waiter));
         return waiter;
     }
 
+    private void enqueue(final Waiter waiter) {
+        loop.checkOpen();
+        slots.computeIfAbsent(waiter.request.name(), this::newSlot).add(waiter);
+    }
+
     private LockSlot newSlot(final String name) {
-        final LockSlot slot = new LockSlot(loop, name, waiter -> newCycle(name, waiter), () -> slots.remove(name));
+        final LockSlot slot = new LockSlot(loop, name, this);
         loop.add(slot);
         return slot;
     }
 
-    private LockCycle newCycle(final String name, final Waiter waiter) {
+    void remove(final String name) {
+        slots.remove(name);
+    }
+
+    void onDisplaced(final Tenure tenure) {
+        if (tenure.owner() != null) {
+            displaced.removeIf(old -> old.holdCount() == 0 || !old.owner().isAlive());
+            if (displaced.size() == DISPLACED_MAX) {
+                displaced.removeLast();
+            }
+            displaced.addFirst(tenure);
+        }
+    }
+
+    LockCycle newCycle(final Waiter waiter) {
+        final String name = waiter.request.name();
         return service == null
                 ? new LeaseCycle(loop, name, waiter, queuePermits)
                 : new ExternalCycle(loop, service, name, waiter);

@@ -16,15 +16,19 @@ import java.util.function.Consumer;
 
 /** One holding of a lock under one token. Public methods are thread-safe; the others need the loop's mutex. */
 public final class Tenure {
+    /** How long a lost lock still excludes local threads once its holder has seen the loss, and so may never unlock. */
+    private static final long UNLOCK_GRACE_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final List<Consumer<? super LockLostException>> lossListeners = new ArrayList<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final ClientLoop loop;
     private final Grant grant;
-    private final Thread owner;
+    private final Holds holds;
     private final Renewal keeper;
-    private final WritePipeline writes;
-    private volatile int holdCount;
+    private volatile WritePipeline writes;
+    private boolean isLossSeen;
+    private long lossSeenNs;
     private boolean isRenewalOverdue;
     private boolean isDisposed;
     private String lossReason;
@@ -33,7 +37,7 @@ public final class Tenure {
     Tenure(final ClientLoop loop, final Lease lease, final Thread owner) {
         this.loop = loop;
         this.grant = lease.grant();
-        this.owner = owner;
+        this.holds = new Holds(owner);
         this.isRenewalOverdue =
                 System.nanoTime() - lease.firstSentNs() > TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()) / 2;
         this.keeper = new LeaseRenewal(loop.client().keep(lease, new Renewals()));
@@ -44,7 +48,7 @@ public final class Tenure {
     Tenure(final ClientLoop loop, final Grant grant, final Renewal keeper, final Thread owner) {
         this.loop = loop;
         this.grant = grant;
-        this.owner = owner;
+        this.holds = new Holds(owner);
         this.keeper = keeper;
         this.writes =
                 loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;
@@ -55,12 +59,32 @@ public final class Tenure {
     }
 
     public int holdCount() {
-        return holdCount;
+        return holds.count();
+    }
+
+    public Holds.Hold latestHold() {
+        return loop.locked(holds::latest);
+    }
+
+    /** Returns an object that a handle must reference until it is closed. */
+    public Object pin() {
+        return loop.locked(holds::pin);
+    }
+
+    /** Throws if this thread could run alongside another hold of the same tenure. */
+    public void checkUse(final Holds.Hold hold) {
+        if (!holds.isUsable(hold) && !loop.locked(() -> lossReason != null || holds.tryUse(hold))) {
+            throw new IllegalStateException(sharedHoldsMessage());
+        }
     }
 
     public WritePipeline writes() {
         loop.checkGateway();
-        return writes;
+        final WritePipeline current = writes;
+        if (current == null) {
+            throw lostException();
+        }
+        return current;
     }
 
     public boolean isHeld() {
@@ -69,7 +93,18 @@ public final class Tenure {
             if (!keeper.isConfirmed()) {
                 onUnconfirmed();
             }
-            return holdCount > 0 && lossReason == null;
+            return holds.count() > 0 && lossReason == null;
+        });
+    }
+
+    /** Like {@link #isHeld()}, for a holder that may skip its unlock if the result is false. */
+    public boolean isHeldBy(final Holds.Hold hold) {
+        return loop.locked(() -> {
+            final boolean isHeld = isHeld();
+            if (lossReason != null && holds.isUser(hold)) {
+                onLossSeen();
+            }
+            return isHeld;
         });
     }
 
@@ -101,9 +136,14 @@ public final class Tenure {
         });
     }
 
-    /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */
+    /** Gives up the latest hold. */
     public void release() {
-        final boolean mustWait = loop.locked(() -> holdCount > 0 && --holdCount == 0 && lossReason == null);
+        release(latestHold());
+    }
+
+    /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */
+    public void release(final Holds.Hold hold) {
+        final boolean mustWait = loop.locked(() -> drop(hold));
         loop.wake();
         if (mustWait) {
             if (writes != null) {
@@ -119,13 +159,65 @@ public final class Tenure {
         }
     }
 
+    /** Gives up a hold without waiting, and returns whether that ends a tenure that was not lost. */
+    boolean drop(final Holds.Hold hold) {
+        if (holds.count() == 0) {
+            return false;
+        }
+        if (holds.remove(hold)) {
+            loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.MISUSE, sharedHoldsMessage());
+        }
+        return holds.count() == 0 && lossReason == null;
+    }
+
+    private String sharedHoldsMessage() {
+        return "Reentrant holds of one lock are in use on different threads, and do not exclude each other: resource="
+                + grant.resource() + " acquiredBy=" + holds.owner().getName().replaceAll("\\p{Cc}", "?")
+                + ". To hand a lock to another thread, acquire it with FencegateConnection.mutex(name).";
+    }
+
+    /** The thread that may reenter and unlock, or null. */
     Thread owner() {
-        return owner;
+        return holds.owner();
     }
 
     void reenter() {
         checkHeld();
-        holdCount = Math.incrementExact(holdCount);
+        holds.add();
+    }
+
+    /** Whether the lock is lost and its holder has seen that. */
+    boolean isLossSeen() {
+        return isLossSeen;
+    }
+
+    /** Whether the holder has seen the loss, and has had the time to unlock. */
+    boolean isUnlockOverdue(final long nowNs) {
+        return isLossSeen && nowNs - lossSeenNs > UNLOCK_GRACE_NS;
+    }
+
+    /** Ends the tenure if nobody is left who could unlock it. */
+    void endIfAbandoned() {
+        if (holds.isAbandoned()) {
+            lose(
+                    owner() == null
+                            ? "its HeldLock was garbage collected without being closed"
+                            : "its thread ended without unlocking it",
+                    null);
+            holds.clear();
+        }
+    }
+
+    /** Frees the write buffers of a lost tenure that is kept only for a late unlock. */
+    void dropWrites() {
+        writes = null;
+    }
+
+    private void onLossSeen() {
+        if (!isLossSeen) {
+            isLossSeen = true;
+            lossSeenNs = System.nanoTime();
+        }
     }
 
     boolean isKept() {
@@ -140,12 +232,16 @@ public final class Tenure {
         return writes == null ? null : writes.stopCause();
     }
 
-    /** Takes the first hold if the fence is raised and the lease is not about to run out. */
-    boolean tryBegin() {
-        if (isOpen() && keeper.isConfirmed() && !isRenewalOverdue) {
-            holdCount = 1;
+    /** Gives the lock to a waiter if the fence is raised and the lease is not about to run out. */
+    boolean tryBegin(final Waiter waiter) {
+        if (!isOpen() || !keeper.isConfirmed() || isRenewalOverdue) {
+            return false;
         }
-        return holdCount > 0;
+        holds.add();
+        if (!waiter.result.complete(this)) {
+            holds.clear();
+        }
+        return true;
     }
 
     boolean work(final long nowNs) {
@@ -153,7 +249,7 @@ public final class Tenure {
     }
 
     boolean isOver() {
-        return (holdCount == 0 || lossReason != null) && !isWriting();
+        return (holds.count() == 0 || lossReason != null) && !isWriting();
     }
 
     boolean isWriting() {
@@ -161,15 +257,22 @@ public final class Tenure {
     }
 
     void lose(final String reason, final Throwable cause) {
-        if (holdCount > 0 && lossReason == null) {
+        if (holds.count() > 0 && lossReason == null) {
             lossReason = reason;
             lossCause = cause;
+            if (owner() == null) {
+                onLossSeen();
+            }
             keeper.stop();
             lossListeners.forEach(this::notifyLost);
             lossListeners.clear();
             ended.complete(null);
             if (!reason.equals(ClientLoop.CLOSED)) {
-                loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.LOST_LOCK, lostException().getMessage());
+                loop.log()
+                        .post(
+                                System.Logger.Level.WARNING,
+                                ClientLog.Topic.LOST_LOCK,
+                                lostException().getMessage());
             }
         }
     }

@@ -6,7 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** A request for a lock. Guarded by the loop's mutex. */
 final class Waiter {
-    final Thread thread = Thread.currentThread();
+    /** The thread that will own the lock, or null if the lock is not reentrant. */
+    final Thread thread;
 
     /** Completes with the tenure, or with null if the lock is taken and the caller may not wait. */
     final CompletableFuture<Tenure> result = new CompletableFuture<>();
@@ -21,6 +22,7 @@ final class Waiter {
     NotReachableException outage;
 
     Waiter(final LockRequest request, final boolean mayWait) {
+        this.thread = request.isReentrant() ? Thread.currentThread() : null;
         this.request = request;
         this.ttl = request.ttl();
         this.isTry = !mayWait;

@@ -1,0 +1,92 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.connection.engine.LockRequest;
+import io.fencegate.client.connection.engine.LockTable;
+import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.connection.engine.Tenure;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A lock that is not reentrant and belongs to no thread. Use it to hand a lock to another thread or to asynchronous code.
+ *
+ * <p>Each acquire waits until the previous {@link HeldLock} is closed, even on the same thread, and has a new, higher
+ * token. A mutex and a {@link FencedLock} with the same name exclude each other. Renewal, fencing and the exceptions of an
+ * acquire are those of {@link FencedLock}. Keep a reference to the {@link HeldLock}: if it is garbage collected while
+ * open, the lock is released with a warning.
+ *
+ * <p>Thread-safe. Within one connection, closing a handle happens-before the next acquire returns.
+ */
+public final class FencedMutex {
+    private final LockTable locks;
+    private final Queries queries;
+    private final LockRequest request;
+
+    FencedMutex(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
+        this.locks = locks;
+        this.queries = queries;
+        this.request = new LockRequest(name, ttl, false, true);
+    }
+
+    /**
+     * Waits for the lock, also through a sequencer outage.
+     *
+     * @return a handle that unlocks when it is closed
+     * @throws InterruptedException if the thread is interrupted; no lease is left behind
+     */
+    public HeldLock acquire() throws InterruptedException {
+        return new HeldLock(locks.acquire(request, Long.MAX_VALUE), queries);
+    }
+
+    /**
+     * Waits for the lock for a limited time. If no server has responded by then, it waits up to one more second.
+     *
+     * @param wait the longest wait; zero acquires only a free lock
+     * @return a handle that unlocks when it is closed, or empty if the lock stayed taken
+     * @throws io.fencegate.client.error.NotReachableException if the time ran out while a server was unreachable
+     * @throws InterruptedException if the thread is interrupted; no lease is left behind
+     */
+    public Optional<HeldLock> tryAcquire(final Duration wait) throws InterruptedException {
+        return handleOf(locks.acquire(request, TimeUnit.NANOSECONDS.convert(wait)));
+    }
+
+    /**
+     * Starts an {@link #acquire()} and returns at once. Acquires of one name on one connection are served in call order.
+     *
+     * <p>The future completes on a background thread, so its continuations may block. If it, or a stage that depends on
+     * it, is cancelled, timed out or otherwise completed before the lock is granted, the acquire is withdrawn and leaves
+     * no lease. A {@code get} that times out does not withdraw it.
+     *
+     * @return a future that completes as {@link #acquire()} would return or throw
+     */
+    public CompletableFuture<HeldLock> acquireAsync() {
+        return locks.acquireAsync(
+                request, Long.MAX_VALUE, tenure -> handleOf(tenure).orElse(null));
+    }
+
+    /**
+     * Starts a {@link #tryAcquire} and returns at once. The future behaves as that of {@link #acquireAsync()}.
+     *
+     * @param wait the longest wait; zero acquires only a free lock
+     * @return a future that completes as {@link #tryAcquire} would return or throw
+     */
+    public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(final Duration wait) {
+        return locks.acquireAsync(request, TimeUnit.NANOSECONDS.convert(wait), this::handleOf);
+    }
+
+    /** {@return the lock's name, which is also the resource that its holder writes to} */
+    public String name() {
+        return request.name();
+    }
+
+    @Override
+    public String toString() {
+        return "FencedMutex[" + name() + "]";
+    }
+
+    private Optional<HeldLock> handleOf(final Tenure tenure) {
+        return Optional.ofNullable(tenure).map(granted -> new HeldLock(granted, queries));
+    }
+}

@@ -1,0 +1,137 @@
+package io.fencegate.client.connection.engine;
+
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The open holds of one tenure, and the threads that may use them. Guarded by the loop's mutex, except where noted.
+ *
+ * <p>Reentrant holds share a token, so the gateway cannot tell them apart. They exclude each other only while they are
+ * nested on one thread. The first one that another thread uses therefore becomes the only usable one.
+ */
+public final class Holds {
+    private enum Access {
+        ANY_THREAD,
+        OWNER_ONLY,
+        NONE
+    }
+
+    /** One successful acquire. */
+    public static final class Hold {
+        private volatile Access access = Access.ANY_THREAD;
+        private boolean isOpen;
+
+        private Hold(final boolean isOpen) {
+            this.isOpen = isOpen;
+        }
+    }
+
+    private static final Hold CLOSED = new Hold(false);
+
+    private final List<Hold> open = new ArrayList<>();
+    private final Thread owner;
+    private volatile int count;
+    private volatile Hold handedOver;
+    private Reference<Object> handles;
+
+    /** {@code owner} is null for a lock that is not tied to a thread, and so has only one hold. */
+    Holds(final Thread owner) {
+        this.owner = owner;
+    }
+
+    Thread owner() {
+        return owner;
+    }
+
+    /** Needs no mutex. */
+    int count() {
+        return count;
+    }
+
+    void add() {
+        open.add(new Hold(true));
+        count = open.size();
+    }
+
+    /** Returns a closed hold if none is open. */
+    Hold latest() {
+        return open.isEmpty() ? CLOSED : open.get(open.size() - 1);
+    }
+
+    /** Returns an object that each open handle references, so that the garbage collector shows when none is left. */
+    Object pin() {
+        Object pin = handles == null ? null : handles.get();
+        if (pin == null) {
+            pin = new Object();
+            handles = new WeakReference<>(pin);
+        }
+        return pin;
+    }
+
+    /** Whether neither a thread nor a handle is left that could give up the holds. */
+    boolean isAbandoned() {
+        if (count == 0 || owner != null && owner.getState() != Thread.State.TERMINATED) {
+            return false;
+        }
+        return handles == null ? owner != null : handles.refersTo(null);
+    }
+
+    /** Whether this thread may use a hold without {@link #tryUse}. Needs no mutex. */
+    boolean isUsable(final Hold hold) {
+        final Hold exclusive = handedOver;
+        return owner == null || hold.access == Access.ANY_THREAD && (exclusive == null ? isOwner() : exclusive == hold);
+    }
+
+    boolean tryUse(final Hold hold) {
+        if (owner == null || !hold.isOpen) {
+            return true;
+        }
+        if (hold.access == Access.NONE || handedOver != null && handedOver != hold) {
+            return false;
+        }
+        if (!isOwner() && hold.access == Access.ANY_THREAD) {
+            handedOver = hold;
+        }
+        return isOwner() || handedOver == hold;
+    }
+
+    /** Whether this thread is one that works under a hold, and not a mere observer. */
+    boolean isUser(final Hold hold) {
+        return isOwner() || handedOver == hold;
+    }
+
+    /**
+     * Gives up a hold, or the latest one if that is gone. Returns whether another thread than the owner did so while
+     * other holds were open.
+     */
+    boolean remove(final Hold hold) {
+        final int index = hold.isOpen ? open.lastIndexOf(hold) : open.size() - 1;
+        final Hold removed = open.get(index);
+        final boolean isShared = !isOwner() && open.size() > 1;
+        if (isShared && tryUse(removed)) {
+            // Its work may have overlapped that of the other holds. Only the owner's enclosing ones can be nested use.
+            for (int i = 0; i < open.size(); i++) {
+                final Hold other = open.get(i);
+                other.access = i < index && other.access != Access.NONE ? Access.OWNER_ONLY : Access.NONE;
+            }
+        }
+        open.remove(index);
+        removed.isOpen = false;
+        count = open.size();
+        if (handedOver == removed) {
+            handedOver = null;
+        }
+        return isShared;
+    }
+
+    void clear() {
+        open.clear();
+        count = 0;
+    }
+
+    private boolean isOwner() {
+        return Thread.currentThread() == owner;
+    }
+}
