@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Runs what must succeed, and returns its output. */
+/** Runs a program, checks its exit code, and returns its output. */
 final class Programs {
     private Programs() {}
 
@@ -26,6 +26,11 @@ final class Programs {
 
     /** A command of this release, in this process. */
     static String fencegate(final String input, final String... args) {
+        return fencegate(0, input, args);
+    }
+
+    /** Returns standard output, or standard error if a failure is expected. */
+    static String fencegate(final int exitCode, final String input, final String... args) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final ByteArrayOutputStream err = new ByteArrayOutputStream();
         final Terminal terminal = new Terminal(
@@ -33,7 +38,7 @@ final class Programs {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 Map.of());
-        assertEquals(0, Fencegate.run(terminal, args), () -> List.of(args) + ": " + out + err);
-        return out.toString(StandardCharsets.UTF_8);
+        assertEquals(exitCode, Fencegate.run(terminal, args), () -> List.of(args) + ": " + out + err);
+        return (exitCode == 0 ? out : err).toString(StandardCharsets.UTF_8);
     }
 }
