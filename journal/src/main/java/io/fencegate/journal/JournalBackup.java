@@ -20,6 +20,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
@@ -29,6 +31,8 @@ import org.agrona.IoUtil;
 public final class JournalBackup {
     private static final int ATTEMPTS = 5;
     private static final int MIB_SHIFT = 20;
+    private static final Pattern CONTENT =
+            Pattern.compile("(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4");
 
     private final Path source;
     private final Backups backups;
@@ -70,25 +74,38 @@ public final class JournalBackup {
     }
 
     /**
-     * Checks a backup's files against its manifest. Does nothing for a journal that is no backup.
+     * Checks that a backup has exactly the files that a restore would copy. Does nothing for a journal that is no backup.
      *
      * @param journal a journal's directory
+     * @return whether it is a backup
      * @throws IOException if reading fails
      * @throws JournalCorruptException if the backup is incomplete or damaged
      */
-    public static void checkManifest(final Path journal) throws IOException {
-        if (!JournalRole.of(journal).equals(JournalRole.BACKUP)) {
-            return;
+    public static boolean checkManifest(final Path journal) throws IOException {
+        if (!BackupGuard.isBackupJournal(journal)) {
+            return false;
         }
+        final Path real = journal.toRealPath();
+        final Map<String, Manifest.Content> listed =
+                Manifest.read(real.getParent()).files();
         final FileCopy reader = new FileCopy(bytes -> {});
-        for (final Map.Entry<String, Manifest.Content> file :
-                Manifest.read(journal.toRealPath().getParent()).files().entrySet()) {
+        for (final Map.Entry<String, Manifest.Content> file : listed.entrySet()) {
             final Path path = journal.resolve(file.getKey());
-            if (Files.notExists(path) || !reader.checksum(path).equals(file.getValue())) {
+            if (!Files.isRegularFile(path) || !reader.checksum(path).equals(file.getValue())) {
                 throw new JournalCorruptException(
                         path.toString(), 0, "this file of the backup is missing, or differs from the manifest");
             }
         }
+        try (Stream<Path> tree = Files.walk(real)) {
+            tree.map(path -> real.relativize(path).toString())
+                    .filter(name -> CONTENT.matcher(name).matches() && !listed.containsKey(name))
+                    .findFirst()
+                    .ifPresent(name -> {
+                        throw new JournalCorruptException(
+                                journal.resolve(name).toString(), 0, "this file is not in the backup's manifest");
+                    });
+        }
+        return true;
     }
 
     private Result run() throws IOException {
@@ -100,6 +117,9 @@ public final class JournalBackup {
                 .normalize()
                 .startsWith(source.toAbsolutePath().normalize())) {
             throw new UnusableDirectoryException("a backup cannot be inside its journal", backups.root());
+        }
+        if (!backups.isSeries()) {
+            BackupGuard.requireOutside(backups.root());
         }
         new JournalDirectory(backups.root()).make();
         backups.foreignEntry().ifPresent(name -> {

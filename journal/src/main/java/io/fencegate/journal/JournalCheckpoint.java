@@ -32,12 +32,13 @@ public final class JournalCheckpoint {
      * @param path the journal directory
      * @param freeFloorBytes the disk reserve: bytes to leave free
      * @return the checkpoint now in effect
-     * @throws JournalForeignException if the directory is not a journal in a supported format
+     * @throws JournalForeignException if the directory is not a journal in a supported format, or is a backup
      * @throws JournalInUseException if another process is recovering or truncating the journal
      * @throws JournalCorruptException if synced data is damaged
      * @throws UncheckedIOException if the checkpoint cannot be written or there is not enough space
      */
     public static Checkpoint write(final Path path, final long freeFloorBytes) {
+        BackupGuard.requireOutside(path);
         final JournalDirectory directory = new JournalDirectory(path);
         while (true) {
             WriterLock.checkNotStarting(directory);

@@ -87,6 +87,8 @@ public final class JournalImport {
     }
 
     JournalReport run(final Floor floor) {
+        BackupGuard.requireOutside(source);
+        BackupGuard.requireOutside(target);
         final JournalDirectory from = new JournalDirectory(source);
         if (!from.holdsJournal()) {
             throw new JournalForeignException(source.toString(), "there is no journal");

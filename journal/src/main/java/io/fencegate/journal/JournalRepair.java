@@ -196,6 +196,7 @@ public final class JournalRepair {
      *
      * @param position the first position to remove
      * @return the data removed
+     * @throws JournalForeignException if the directory is a backup
      * @throws JournalInUseException if a gateway or another repair holds the writer lock
      * @throws JournalCorruptException if an earlier record or the fence log is damaged; nothing is changed
      * @throws IllegalArgumentException if the position is below 2 or precedes the retained history

@@ -140,6 +140,7 @@ public final class JournalRestore {
 
     private void requireFreeTarget() throws IOException {
         final Path directory = target.directory();
+        BackupGuard.requireOutside(directory);
         if (Files.exists(directory)
                 && !JournalRole.of(directory).equals(JournalRole.RESTORING)
                 && !content().isEmpty()) {

@@ -1,11 +1,11 @@
 package io.fencegate.journal;
 
+import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -38,6 +38,7 @@ public record JournalRole(String text) {
     public static final JournalRole RESTORING = new JournalRole("restoring");
 
     private static final String FILE_NAME = "writer.role";
+    private static final int FILE_LENGTH_MAX = 256;
 
     /**
      * Returns the role of a member's journal.
@@ -58,8 +59,7 @@ public record JournalRole(String text) {
     public static JournalRole of(final Path directory) {
         final Path file = directory.resolve(FILE_NAME);
         try {
-            final String line =
-                    Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+            final String line = FileCopy.readStart(file, FILE_LENGTH_MAX).strip();
             return new JournalRole(line.matches("[ -~]{1,40}") ? line : "unreadable");
         } catch (final NoSuchFileException none) {
             return SINGLE;
@@ -89,6 +89,11 @@ public record JournalRole(String text) {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write the journal's role: file=" + file, e);
         }
+    }
+
+    /** Like comparing with {@link #of}, but a directory that this user cannot read has no role. */
+    boolean isStoredIn(final Path directory) {
+        return Files.isReadable(directory.resolve(FILE_NAME)) && equals(of(directory));
     }
 
     /** Throws unless a single gateway may start a generation in the directory. */

@@ -47,6 +47,7 @@ final class WriterLock implements AutoCloseable {
     }
 
     static synchronized WriterLock take(final JournalDirectory directory) {
+        BackupGuard.requireOutside(directory.root());
         final Path path = pathOf(directory);
         if (!HELD.add(path)) {
             throw new JournalInUseException(directory.root(), "this process");

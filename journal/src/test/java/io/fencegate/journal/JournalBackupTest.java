@@ -14,15 +14,20 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a journal that is being written, and restores from whole and broken ones. */
@@ -235,6 +240,64 @@ class JournalBackupTest {
     }
 
     @Test
+    void nothingThatChangesAJournalTouchesABackup() throws IOException {
+        write(11, 60);
+        JournalBackup.run(source, backups, QUIET);
+        final Path backup = JournalBackup.run(source, backups, QUIET).directory();
+        final Path link = Files.createSymbolicLink(source.resolveSibling("link"), backup.resolve("journal"));
+        final Map<Path, FileTime> before = modificationTimes(backups);
+
+        for (final Path path : List.of(backup.resolve("journal"), link, backup, backups, backups.resolve("new/x"))) {
+            final JournalConfig config = JournalRig.config(path);
+            assertRefused(() -> JournalCheckpoint.write(path, 0));
+            assertRefused(() -> new JournalRepair(path).cutAt(10));
+            assertRefused(() -> Journal.resume(config, rig));
+            assertRefused(() -> JournalImport.run(path, JournalRig.config(restored), HIGH));
+            assertRefused(() -> JournalImport.run(source, config, HIGH));
+            assertRefused(() -> JournalRestore.prepare(backups, config));
+            assertRefused(() -> JournalBackup.run(source, path.resolve("nested"), QUIET));
+        }
+        assertRefused(() -> Journal.open(JournalRig.config(link), HIGH, rig));
+        assertEquals(before, modificationTimes(backups));
+    }
+
+    @Test
+    void aBackupIsRestoredIntoTheDirectoryThatItWasCopiedTo() throws IOException {
+        write(11, 1);
+        final Path backup = JournalBackup.run(source, backups, QUIET).directory();
+        final Path copy = Files.move(backup, Files.createDirectory(restored).resolve(backup.getFileName()));
+
+        JournalRestore.prepare(copy, JournalRig.config(restored.resolve("journal")))
+                .run(HIGH, QUIET);
+        assertTrue(JournalCheckpoint.write(restored.resolve("journal"), 0).position() > 3);
+    }
+
+    @Test
+    void aBackupWithAnUnlistedFileDoesNotVerifyEvenWithoutItsRole() throws IOException {
+        write(11, 1);
+        final Path journal =
+                JournalBackup.run(source, backups, QUIET).directory().resolve("journal");
+        Files.delete(journal.resolve("writer.role"));
+        assertTrue(JournalBackup.checkManifest(journal));
+
+        final JournalDirectory directory = new JournalDirectory(journal);
+        Files.copy(directory.checkpoint(1), directory.checkpoint(2));
+        assertThrows(JournalCorruptException.class, () -> JournalBackup.checkManifest(journal));
+    }
+
+    @Test
+    void aHugeManifestIsRefusedUnread() throws IOException {
+        write(11, 1);
+        final Path backup = JournalBackup.run(source, backups, QUIET).directory();
+        try (RandomAccessFile manifest =
+                new RandomAccessFile(backup.resolve("manifest").toFile(), "rw")) {
+            manifest.setLength(3L << 30);
+        }
+        assertRestoreFails("the manifest is too long: length=3221225472 lengthMax=33554432");
+        assertThrows(JournalCorruptException.class, () -> JournalBackup.checkManifest(backup.resolve("journal")));
+    }
+
+    @Test
     void aTargetThatHoldsSomethingElseIsRefused() throws IOException {
         write(11, 1);
         JournalBackup.run(source, backups, QUIET);
@@ -262,6 +325,22 @@ class JournalBackupTest {
 
     private void restore(final Floor floor) throws IOException {
         JournalRestore.prepare(backups, JournalRig.config(restored)).run(floor, QUIET);
+    }
+
+    private static void assertRefused(final Executable change) {
+        final String message =
+                assertThrows(JournalForeignException.class, change).getMessage();
+        assertTrue(message.contains("must not be changed"), message);
+    }
+
+    private static Map<Path, FileTime> modificationTimes(final Path root) throws IOException {
+        final Map<Path, FileTime> times = new TreeMap<>();
+        try (Stream<Path> tree = Files.walk(root)) {
+            for (final Path path : tree.toList()) {
+                times.put(path, Files.getLastModifiedTime(path));
+            }
+        }
+        return times;
     }
 
     private void assertRestoreFails(final String reason) {

@@ -54,6 +54,16 @@ public record Backups(Path root) {
     }
 
     /**
+     * Checks whether the directory is the target of backups, and not one that merely has a copy of one.
+     *
+     * @return true if it has the lock file and nothing foreign
+     * @throws IOException if the directory cannot be read
+     */
+    public boolean isSeries() throws IOException {
+        return Files.exists(lock()) && Files.isReadable(root) && foreignEntry().isEmpty();
+    }
+
+    /**
      * Finds an entry that does not belong here.
      *
      * @return its name, if there is one

@@ -4,8 +4,10 @@ import io.fencegate.journal.backup.Manifest.Content;
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -109,6 +111,20 @@ public final class FileCopy {
             for (final Path directory : tree.filter(Files::isDirectory).toList()) {
                 JournalDirectory.sync(directory);
             }
+        }
+    }
+
+    /**
+     * Reads the start of a text file, however long the file is.
+     *
+     * @param file to read
+     * @param lengthMax in bytes
+     * @return one character for each byte
+     * @throws IOException if reading fails
+     */
+    public static String readStart(final Path file, final int lengthMax) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(lengthMax), StandardCharsets.ISO_8859_1);
         }
     }
 

@@ -22,11 +22,15 @@ import java.util.zip.CRC32C;
 public record Manifest(long journalId, long position, Map<String, Content> files) {
     static final String FILE_NAME = "manifest";
 
+    /** Enough for 200,000 segments. */
+    private static final int LENGTH_MAX = 32 << 20;
+
     private static final HexFormat HEX = HexFormat.of();
-    private static final String FORMAT = "fencegate-backup 1\n";
+    private static final String MAGIC = "fencegate-backup ";
+    private static final String FORMAT = MAGIC + "1\n";
     private static final Pattern HEAD = Pattern.compile(FORMAT + "journalId ([0-9a-f]{16})\nposition (\\d{1,18})\n");
     private static final Pattern FILE =
-            Pattern.compile("(?m)^file ([0-9a-f]{8}) (\\d{1,18}) (\\w[\\w.-]*(?:/\\w[\\w.-]*)*)$");
+            Pattern.compile("(?m)^file ([0-9a-f]{8}) (\\d{1,18}) (\\w[\\w.-]*(?:/\\w[\\w.-]*){0,8})$");
 
     /**
      * What a file holds.
@@ -42,14 +46,20 @@ public record Manifest(long journalId, long position, Map<String, Content> files
      * @param backup its directory
      * @return the manifest
      * @throws IOException if it cannot be read
-     * @throws JournalCorruptException if it is missing or damaged
+     * @throws JournalCorruptException if it is missing, damaged or too long
      */
     public static Manifest read(final Path backup) throws IOException {
         final Path file = backup.resolve(FILE_NAME);
         if (Files.notExists(file)) {
             throw new JournalCorruptException(file.toString(), 0, "the backup is incomplete: it has no manifest");
         }
-        final String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        if (!Files.isRegularFile(file)) {
+            throw new JournalCorruptException(file.toString(), 0, "the manifest is not a regular file");
+        }
+        if (Files.size(file) > LENGTH_MAX) {
+            throw new JournalCorruptException(file.toString(), 0, tooLong(Files.size(file)));
+        }
+        final String text = FileCopy.readStart(file, LENGTH_MAX);
         final String body = text.substring(0, Math.max(0, text.lastIndexOf("end ")));
         final Matcher head = HEAD.matcher(body);
         if (!text.equals(sealed(body)) || !head.lookingAt()) {
@@ -63,6 +73,20 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                         line.group(3),
                         new Content(Long.parseLong(line.group(2)), HexFormat.fromHexDigits(line.group(1)))));
         return new Manifest(HexFormat.fromHexDigitsToLong(head.group(1)), Long.parseLong(head.group(2)), files);
+    }
+
+    /**
+     * Checks whether a directory has a file that begins like a manifest.
+     *
+     * @param backup the directory
+     * @return true if it has, whether or not the rest is intact
+     * @throws IOException if the file cannot be read
+     */
+    public static boolean isIn(final Path backup) throws IOException {
+        final Path file = backup.resolve(FILE_NAME);
+        return Files.isRegularFile(file)
+                && Files.isReadable(file)
+                && FileCopy.readStart(file, MAGIC.length()).equals(MAGIC);
     }
 
     /** {@return the total length of the files} */
@@ -81,7 +105,15 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                 new StringBuilder(FORMAT + "journalId " + HEX.toHexDigits(journalId) + "\nposition " + position + "\n");
         files.forEach((path, content) ->
                 body.append("file " + HEX.toHexDigits(content.crc) + " " + content.length + " " + path + "\n"));
-        FileCopy.write(backup.resolve(FILE_NAME), sealed(body.toString()).getBytes(StandardCharsets.ISO_8859_1));
+        final String text = sealed(body.toString());
+        if (text.length() > LENGTH_MAX) {
+            throw new IOException(tooLong(text.length()) + "; let retention remove segments");
+        }
+        FileCopy.write(backup.resolve(FILE_NAME), text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static String tooLong(final long length) {
+        return "the manifest is too long: length=" + length + " lengthMax=" + LENGTH_MAX;
     }
 
     private static String sealed(final String body) {

@@ -317,8 +317,9 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private ExitCode printReport(final Path journal) {
+        final boolean isBackup;
         try {
-            JournalBackup.checkManifest(journal);
+            isBackup = JournalBackup.checkManifest(journal);
         } catch (final IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         } catch (final JournalCorruptException broken) {
@@ -326,7 +327,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
         final JournalReport report = shown(
                 "verifying the journal: dir=" + journal,
-                () -> copy ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));
+                () -> copy && !isBackup ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));
         if (format == RowFormat.JSON) {
             terminal.print(AuditReport.json(report).toString());
         } else {

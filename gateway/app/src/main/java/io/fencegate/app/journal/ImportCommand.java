@@ -93,6 +93,7 @@ public final class ImportCommand implements Callable<Integer> {
         final Path directory = options.directory(terminal);
         final Path journal = MemberConfig.journalOf(GatewayDirectory.member(directory, node));
         final Path from = JournalChoice.only(source);
+        StateDirectory.requireNoBackup(from);
         final StateDirectory claim = StateDirectory.claim(directory, "import");
         try {
             requireNoCluster(directory);

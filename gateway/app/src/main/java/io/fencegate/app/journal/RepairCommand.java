@@ -7,6 +7,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.journal.BackupGuard;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalLoss;
 import io.fencegate.journal.JournalRepair;
@@ -39,8 +40,9 @@ import picocli.CommandLine.Parameters;
                     + " use by a gateway; 4 damage found."
         })
 public final class RepairCommand implements Callable<Integer> {
-    private static final String MEMBER_ADVICE = "stop the member, delete its directory (gateway/nodeI) and start it:"
-            + " it copies the journal from the others. If a majority is lost, see: fencegate journal import --help";
+    private static final String MEMBER_ADVICE = "if the other members are serving, stop this one, delete its directory"
+            + " (gateway/nodeI) and start it: it copies the journal from them. Otherwise delete nothing, and see"
+            + " \"Recover from the loss of a majority\" in docs/replication.md";
 
     private final Terminal terminal;
 
@@ -72,12 +74,15 @@ public final class RepairCommand implements Callable<Integer> {
         final JournalRepair repair = new JournalRepair(journal);
         try {
             final JournalRole role = JournalRole.of(journal);
-            final boolean isMember = !role.equals(JournalRole.SINGLE) && !role.equals(JournalRole.RETIRED);
-            if (isMember && cutAt != null) {
-                throw new CommandException(
-                        ExitCode.USAGE, "cannot truncate a member's journal: dir=" + journal + "; " + MEMBER_ADVICE);
+            final String advice = adviceFor(role);
+            if (cutAt != null) {
+                BackupGuard.requireOutside(journal);
+                if (advice != null) {
+                    throw new CommandException(
+                            ExitCode.USAGE, "cannot truncate a member's journal: dir=" + journal + "; " + advice);
+                }
             }
-            return (cutAt == null ? look(repair, isMember) : cut(repair, journal)).code();
+            return (cutAt == null ? look(repair, advice) : cut(repair, journal)).code();
         } catch (final JournalForeignException | JournalInUseException | IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {
@@ -87,7 +92,15 @@ public final class RepairCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode look(final JournalRepair repair, final boolean isMember) {
+    /** Returns null if the journal can be repaired in place. */
+    private static String adviceFor(final JournalRole role) {
+        if (role.equals(JournalRole.BACKUP)) {
+            return "a backup cannot be repaired: use an earlier one, or copy this one again";
+        }
+        return role.equals(JournalRole.SINGLE) || role.equals(JournalRole.RETIRED) ? null : MEMBER_ADVICE;
+    }
+
+    private ExitCode look(final JournalRepair repair, final String adviceForRole) {
         final JournalRepair.Finding finding = repair.look();
         final JournalCorruptException damage = finding.damage();
         if (damage == null) {
@@ -109,7 +122,7 @@ public final class RepairCommand implements Callable<Integer> {
         if (finding.loss() != null) {
             tell(finding.loss(), "would be lost");
         }
-        terminal.say(isMember ? MEMBER_ADVICE : advice(finding));
+        terminal.say(adviceForRole == null ? advice(finding) : adviceForRole);
         return ExitCode.VIOLATION;
     }
 

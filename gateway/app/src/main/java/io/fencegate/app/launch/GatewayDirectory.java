@@ -49,8 +49,9 @@ public final class GatewayDirectory {
         return members.isEmpty() || isLive(single) ? List.of(single) : members;
     }
 
-    /** Throws USAGE if the directory belongs to a replicated gateway. */
+    /** Throws USAGE if the directory belongs to a replicated gateway, or to a backup. */
     public static void requireSingle(final Path directory) {
+        StateDirectory.requireNoBackup(directory);
         final int count = countOf(directory);
         if (count > 0 || !memberJournals(directory).isEmpty()) {
             throw new CommandException(
@@ -92,6 +93,7 @@ public final class GatewayDirectory {
     }
 
     static void requireMember(final Configuration configuration, final Path directory, final int id) {
+        StateDirectory.requireNoBackup(member(directory, id));
         if (JournalImport.isUnfinished(MemberConfig.journalOf(member(directory, id)))) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -2,8 +2,12 @@ package io.fencegate.app.launch;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.journal.BackupGuard;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -51,6 +55,7 @@ public final class StateDirectory implements AutoCloseable {
      * @throws CommandException USAGE if another process holds it, or it cannot be written
      */
     public static StateDirectory claim(final Path path, final String role) {
+        requireNoBackup(path);
         final Path file = path.resolve(role + ".lock");
         try {
             Files.createDirectories(path);
@@ -78,6 +83,17 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
+    /** Throws USAGE if a directory that is about to be written is a backup, or is inside a directory of backups. */
+    public static void requireNoBackup(final Path directory) {
+        try {
+            BackupGuard.requireOutside(directory);
+        } catch (final JournalForeignException backup) {
+            throw new CommandException(ExitCode.USAGE, backup.getMessage());
+        } catch (final UncheckedIOException unreadable) {
+            throw new CommandException(ExitCode.USAGE, Failures.describe(unreadable));
+        }
+    }
+
     /**
      * Makes the folder of a journal.
      *
@@ -85,6 +101,7 @@ public final class StateDirectory implements AutoCloseable {
      * @throws CommandException USAGE if it cannot be made
      */
     static void makeJournal(final Path journal) {
+        requireNoBackup(journal);
         try {
             new JournalDirectory(journal).make();
         } catch (final IOException unusable) {
