@@ -191,7 +191,10 @@ public final class JournalBackup {
             files.reuse(Backups.journalOf(previous.get()), Manifest.read(previous.get()));
         }
         final LiveCopy.End end = new LiveCopy(source, files).run(new JournalEnd(source));
-        copyPartition(files);
+        final Optional<Path> partition = StoredPartition.find(source);
+        if (partition.isPresent()) {
+            files.add(partition.get());
+        }
         final Manifest manifest = new Manifest(journalId, end.position(), files.files());
         requireNotBehind(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
@@ -214,15 +217,6 @@ public final class JournalBackup {
         if (report.positionLast() != position) {
             throw new JournalCorruptException(
                     original.toString(), report.positionLast(), "the copy does not end at position=" + position);
-        }
-    }
-
-    /** A member keeps this file beside its journal. */
-    private void copyPartition(final BackupFiles files) throws IOException {
-        final Path own = source.resolve("partition");
-        final Path file = Files.exists(own) ? own : source.toAbsolutePath().resolveSibling("partition");
-        if (Files.isRegularFile(file)) {
-            files.add(file);
         }
     }
 }

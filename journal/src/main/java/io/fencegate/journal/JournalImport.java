@@ -96,7 +96,9 @@ public final class JournalImport {
         JournalRole.requireNoBackup(source);
         WriterLock lock = WriterLock.take(from);
         try {
+            StoredPartition.requireSame(source, target);
             final JournalReport report = JournalRole.of(source).equals(JournalRole.RETIRED) ? resume() : begin(floor);
+            StoredPartition.copy(source, target);
             if (Files.exists(staging)) {
                 Files.move(staging, target, StandardCopyOption.ATOMIC_MOVE);
             }

@@ -65,6 +65,46 @@ class JournalImportTest {
     }
 
     @Test
+    void thePartitionFloorAndHistorySurviveImportsBackupAndRestore() throws IOException {
+        Files.writeString(source.resolve("partition"), "1/2\n");
+        Journal.open(JournalRig.config(source), new Floor(50), rig).close();
+        JournalCheckpoint.write(source, 0);
+        final long positionFirst =
+                new JournalRetention(source).keepFrom(Long.MAX_VALUE).positionFirst();
+        assertTrue(positionFirst > 1);
+        crashAt(Step.RETIRED);
+        importInto(target, Floor.UNTOLD);
+        assertEquals("1/2\n", Files.readString(target.resolveSibling("partition")));
+
+        final Path survivor = root.resolve("survivor/journal");
+        JournalImport.run(target, JournalRig.config(survivor), Floor.NONE);
+        JournalBackup.run(survivor.resolve("."), root.resolve("backups"), step -> {});
+        final Path restored = root.resolve("restored/journal");
+        JournalRestore.prepare(root.resolve("backups"), JournalRig.config(restored))
+                .run(new Floor(8), step -> {});
+        final Path last = root.resolve("last/journal");
+
+        assertEquals(
+                positionFirst,
+                JournalImport.run(restored, JournalRig.config(last), Floor.UNTOLD)
+                        .positionFirst());
+        assertEquals("1/2\n", Files.readString(last.resolveSibling("partition")));
+        try (Journal journal = Journal.resume(JournalRig.config(last), rig)) {
+            assertEquals(50, journal.recovered().floor());
+            assertEquals(List.of("orders token=7 last=7/2 at 1/4"), rig.told);
+        }
+    }
+
+    @Test
+    void aMemberOfAnotherPartitionIsRefusedBeforeTheSourceIsRetired() throws IOException {
+        Files.writeString(source.resolve("partition"), "1/2\n");
+        Files.writeString(Files.createDirectories(target.getParent()).resolve("partition"), "0/2\n");
+
+        assertThrows(JournalForeignException.class, () -> importInto(target, Floor.UNTOLD));
+        assertEquals(JournalRole.SINGLE, JournalRole.of(source));
+    }
+
+    @Test
     void aStagedCopyIsVoidOnceTheSourceWasImportedElsewhere() {
         crashAt(Step.STAGED);
         try (Journal journal = JournalRig.open(source)) {

@@ -11,6 +11,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
@@ -94,6 +95,7 @@ public final class ImportCommand implements Callable<Integer> {
         final Path journal = MemberConfig.journalOf(GatewayDirectory.member(directory, node));
         final Path from = JournalChoice.only(source);
         StateDirectory.requireNoBackup(from);
+        PartitionDirectories.requireOneGateway(directory);
         final StateDirectory claim = StateDirectory.claim(directory, "import");
         try {
             requireNoCluster(directory);

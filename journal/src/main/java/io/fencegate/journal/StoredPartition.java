@@ -1,0 +1,55 @@
+package io.fencegate.journal;
+
+import io.fencegate.journal.backup.FileCopy;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.recovery.JournalForeignException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The file that ties a journal to its partition. A single gateway keeps it in the journal, and a member beside it. */
+final class StoredPartition {
+    private static final String FILE_NAME = "partition";
+
+    private StoredPartition() {}
+
+    /** Returns the file, or nothing if the journal is not partitioned. */
+    static Optional<Path> find(final Path journal) throws IOException {
+        return Stream.of(
+                        journal.resolve(FILE_NAME),
+                        besides(journal),
+                        journal.toRealPath().resolveSibling(FILE_NAME))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    /** Throws if the member's directory belongs to another partition than the source. */
+    static void requireSame(final Path source, final Path memberJournal) throws IOException {
+        final Optional<Path> file = find(source);
+        final Path existing = besides(memberJournal);
+        if (file.isPresent() && Files.exists(existing) && Files.mismatch(file.get(), existing) >= 0) {
+            throw new JournalForeignException(
+                    existing.toString(), "the member's directory belongs to another partition than " + file.get());
+        }
+    }
+
+    /** Durably gives a member the source's partition. */
+    static void copy(final Path source, final Path memberJournal) throws IOException {
+        final Optional<Path> file = find(source);
+        if (file.isPresent()) {
+            final Path target = besides(memberJournal);
+            final Path draft = JournalDirectory.fresh(target);
+            Files.deleteIfExists(draft);
+            new FileCopy(bytes -> {}).copy(file.get(), draft);
+            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+            JournalDirectory.sync(target.getParent());
+        }
+    }
+
+    private static Path besides(final Path journal) {
+        return journal.toAbsolutePath().normalize().resolveSibling(FILE_NAME);
+    }
+}
