@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.agrona.collections.MutableBoolean;
 
 /**
  * Internal: adds a backup of a journal to a directory of backups. The gateway may be running, and is not disturbed. A backup
@@ -106,6 +107,30 @@ public final class JournalBackup {
                     });
         }
         return true;
+    }
+
+    /**
+     * Checks whether a member's journal has a record of the cluster's history.
+     *
+     * @param journal a journal's directory
+     * @param position of the record
+     * @param fingerprint of the record
+     * @return false if it has none there yet, has another one, or is being replaced; true also if retention has removed
+     *     the record
+     */
+    public static boolean hasRecord(final Path journal, final long position, final int fingerprint) {
+        final LogicalRecord logical = new LogicalRecord();
+        final MutableBoolean isFound = new MutableBoolean();
+        try (JournalReader reader =
+                Replay.of(journal).positions(position, position).nameless().open()) {
+            int polled;
+            do {
+                polled = reader.poll(record -> isFound.set(logical.of(record).fingerprint() == fingerprint), 4096);
+            } while (polled > 0);
+            return isFound.get() || position < reader.positionFirst();
+        } catch (final JournalTrimmedException | JournalCorruptException | JournalForeignException changing) {
+            return false;
+        }
     }
 
     private Result run() throws IOException {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.OptionalLong;
 
 /**
  * Internal: who may append to a journal, stored as one line in its file {@code writer.role}. It keeps a single gateway
@@ -38,6 +39,7 @@ public record JournalRole(String text) {
     public static final JournalRole RESTORING = new JournalRole("restoring");
 
     private static final String FILE_NAME = "writer.role";
+    private static final String MEMBER = "member ";
     private static final int FILE_LENGTH_MAX = 256;
 
     /**
@@ -47,7 +49,14 @@ public record JournalRole(String text) {
      * @return the role
      */
     public static JournalRole memberOf(final long clusterId) {
-        return new JournalRole("member " + HexFormat.of().toHexDigits(clusterId));
+        return new JournalRole(MEMBER + HexFormat.of().toHexDigits(clusterId));
+    }
+
+    /** {@return the cluster that a member's journal belongs to; nothing for any other role} */
+    public OptionalLong clusterId() {
+        return text.matches(MEMBER + "[0-9a-f]{16}")
+                ? OptionalLong.of(HexFormat.fromHexDigitsToLong(text.substring(MEMBER.length())))
+                : OptionalLong.empty();
     }
 
     /**

@@ -2,7 +2,6 @@ package io.fencegate.replica;
 
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.RegistrationException;
-import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
@@ -16,14 +15,13 @@ import io.fencegate.replica.transfer.MemberJournalFiles;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.ScopeMismatchException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 
 /**
  * A member of a replicated gateway running in this process, with its own media driver. If its journal or its Raft
- * directory is damaged or out of date, it sets that aside, starts again and copies it from its peers. Any other failure
- * goes to the listener, which normally ends the process.
+ * directory is damaged or out of date, it starts again and replaces that by a copy from its peers. While they cannot
+ * provide one, it changes nothing and waits. Any other failure goes to the listener, which normally ends the process.
  *
  * <p>Thread-safe.
  */
@@ -37,6 +35,7 @@ public final class GatewayMember implements AutoCloseable {
     private volatile HostedReplica replica;
     private volatile boolean isClosed;
     private Run run;
+    private String journalDefect;
     private int restarts;
 
     private GatewayMember(final MemberConfig config, final NodeListener listener) {
@@ -103,17 +102,17 @@ public final class GatewayMember implements AutoCloseable {
     }
 
     private synchronized void start() {
-        try {
-            launchRun();
-        } catch (final DamagedDirectoryException damaged) {
-            setRaftDirectoryAside("member " + memberId + " cannot start: " + damaged.getMessage());
-            launchRun();
-        }
-    }
-
-    private void launchRun() {
         run = new Run();
-        replica = HostedReplica.launch(config, run);
+        try {
+            replica = HostedReplica.launch(config, run, journalDefect);
+            journalDefect = null;
+        } catch (final DamagedDirectoryException damaged) {
+            run.onStopped(
+                    memberId,
+                    Reason.FILE_DAMAGED,
+                    "member " + memberId + " cannot start: " + damaged.getMessage(),
+                    null);
+        }
     }
 
     private synchronized void stop() {
@@ -132,6 +131,8 @@ public final class GatewayMember implements AutoCloseable {
             CloseHelper.quietClose(this::stop);
             if (!isClosed) {
                 repair.run();
+            }
+            if (!isClosed) {
                 start();
             }
         } catch (final RuntimeException e) {
@@ -140,17 +141,9 @@ public final class GatewayMember implements AutoCloseable {
         }
     }
 
-    private void setRaftDirectoryAside(final String cause) {
-        final Path aside = ClusterNode.setAside(config.node().storage().directory());
-        listener.onProgress(memberId, cause + "; moved its Raft directory to " + aside + " to copy the log again");
-    }
-
-    private void setJournalAside(final Throwable cause) {
-        final MemberJournalFiles files = journalFiles();
-        files.setAside();
-        listener.onProgress(
-                memberId,
-                "member " + memberId + " moved its journal to " + files.damaged() + ": " + cause.getMessage());
+    private void replaceJournal(final String reason) {
+        journalDefect = "has to copy the journal: " + reason;
+        listener.onProgress(memberId, "member " + memberId + " " + journalDefect);
     }
 
     /** Tried before a copy, because the peers that are up may have the same wrong records. */
@@ -162,10 +155,7 @@ public final class GatewayMember implements AutoCloseable {
                     "member " + memberId + " truncated its journal after position " + cause.rewindPosition()
                             + " to apply the log again: " + cause.getMessage());
         } catch (final JournalCorruptException impossible) {
-            listener.onProgress(
-                    memberId,
-                    "member " + memberId + " has to copy the journal: " + cause.getMessage() + "; "
-                            + impossible.getMessage());
+            replaceJournal(cause.getMessage() + "; " + impossible.getMessage());
         }
     }
 
@@ -177,7 +167,7 @@ public final class GatewayMember implements AutoCloseable {
     private Runnable repairOf(final Reason reason, final String message, final Throwable cause) {
         final boolean isLogWrong = cause instanceof DivergedJournalException diverged && diverged.isLogWrong();
         if (isLogWrong || reason == Reason.DIRECTORY_OUTDATED || reason == Reason.FILE_DAMAGED) {
-            return () -> setRaftDirectoryAside(message);
+            return () -> new RaftDirectoryRepair(config, listener, () -> isClosed).run(message);
         }
         if (reason == Reason.RESTART_REQUIRED) {
             return () -> listener.onProgress(memberId, message);
@@ -186,7 +176,7 @@ public final class GatewayMember implements AutoCloseable {
             return () -> rewindJournal(diverged);
         }
         if (cause instanceof DivergedJournalException || cause instanceof JournalCorruptException) {
-            return () -> setJournalAside(cause);
+            return () -> replaceJournal(cause.getMessage());
         }
         return null;
     }

@@ -21,6 +21,7 @@ import io.fencegate.replica.service.MemberParts;
 import io.fencegate.replica.service.OwnSessions;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.transfer.JournalSeeding;
+import io.fencegate.replica.transfer.Peers;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -35,7 +36,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
     private volatile ClusterNode node;
     private volatile boolean hasBeenReady;
 
-    private HostedReplica(final MemberConfig config, final NodeListener listener) {
+    private HostedReplica(final MemberConfig config, final NodeListener listener, final String journalDefect) {
         this.config = config;
         final int memberId = config.node().memberId();
         staleLeaders = new StaleLeaderFilter(config.node().members().size());
@@ -53,13 +54,15 @@ final class HostedReplica implements HostedService, AutoCloseable {
                         cause));
         service = new ReplicaService(
                 parts,
-                this::peers,
-                config.floor(),
+                () -> peersOf(config, node.clusterId()),
+                new JournalSeeding.Start(
+                        config.floor(), config.gateway().scope().partition(), journalDefect),
                 notice -> listener.onProgress(memberId, "member " + memberId + " " + notice));
     }
 
-    static HostedReplica launch(final MemberConfig config, final NodeListener listener) {
-        final HostedReplica replica = new HostedReplica(config, listener);
+    /** With a {@code journalDefect}, the journal is not opened, but replaced by a peer's. */
+    static HostedReplica launch(final MemberConfig config, final NodeListener listener, final String journalDefect) {
+        final HostedReplica replica = new HostedReplica(config, listener, journalDefect);
         try {
             ClusterNode.launch(config.node(), replica, listener);
             return replica;
@@ -155,10 +158,10 @@ final class HostedReplica implements HostedService, AutoCloseable {
         CloseHelper.closeAll(service::cancelSeeding, node, service, doorbell);
     }
 
-    private JournalSeeding.Peers peers() {
+    static Peers peersOf(final MemberConfig config, final long clusterId) {
         final List<InetSocketAddress> addresses = config.node().members().stream()
                 .map(member -> InetSocketAddress.createUnresolved(member.host(), member.archivePort()))
                 .toList();
-        return new JournalSeeding.Peers(node.clusterId(), config.node().memberId(), addresses);
+        return new Peers(clusterId, config.node().memberId(), addresses);
     }
 }

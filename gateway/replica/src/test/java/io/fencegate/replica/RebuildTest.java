@@ -4,6 +4,7 @@ import static io.fencegate.replica.Writes.grant;
 import static io.fencegate.replica.Writes.numbers;
 import static io.fencegate.replica.Writes.writeNumbers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.FencedWriter;
@@ -11,11 +12,19 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
+import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.grant.Partition;
+import io.fencegate.journal.JournalVerifier;
+import io.fencegate.replica.backup.CompletenessCheck;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +78,77 @@ class RebuildTest {
     }
 
     @Test
+    void membersThatAreAllDamagedKeepTheirFiles() throws IOException {
+        cluster.awaitEqualPositions();
+        cluster.stopAll();
+        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+            Files.createDirectories(cluster.directory(member).resolve("journal.damaged/earlier"));
+            flipBitInFirstPayload(cluster.journal(member), ".cq4");
+        }
+        startAllAndAwait("keeps its unusable journal unchanged");
+        cluster.stopAll();
+        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+            assertTrue(Files.exists(cluster.directory(member).resolve("journal.damaged/earlier")));
+            assertEquals(
+                    3,
+                    JournalVerifier.verify(cluster.journal(member)).violation().position());
+            flipBitInFirstPayload(cluster.directory(member).resolve("archive"), ".rec");
+        }
+        startAllAndAwait("keeps its Raft directory unchanged");
+        cluster.stopAll();
+        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+            assertFalse(Files.exists(cluster.directory(member).resolve("raft-aside")));
+        }
+        assertEquals(List.of(), cluster.failures);
+    }
+
+    @Test
+    void journalsThatWereAllSetAsideAreTakenBackIfTheyVerify() throws IOException {
+        cluster.stopAll();
+        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+            Files.move(cluster.journal(member), cluster.directory(member).resolve("journal.damaged"));
+        }
+        cluster.startAll();
+
+        assertEquals(numbers(written), cluster.finish());
+    }
+
+    @Test
+    void aJournalIsCompleteOnlyIfItHasTheLeadersLastRecord() throws IOException {
+        final int member = cluster.follower();
+        final Path journal = cluster.journal(member);
+        final Path peers = cluster.directory(member).resolve("peers");
+        final CompletenessCheck.Result result = CompletenessCheck.await(journal, Duration.ofMinutes(1));
+        assertEquals(Optional.empty(), result.doubtAt(written + 2));
+        assertTrue(result.doubtAt(written + 1).isPresent());
+        assertEquals(written, JournalVerifier.verify(journal).writesAccepted());
+
+        final byte[] addresses = Files.readAllBytes(peers);
+        cluster.stop(member);
+        write(1);
+        assertDoubt(journal, "not running");
+        // With this file it looks like a member that runs and lags.
+        Files.write(peers, addresses);
+        cluster.await("the leader's response", () -> doubtOf(journal).endsWith("at position " + (written + 2)));
+        // The leader still believes that it leads.
+        cluster.stop(cluster.follower());
+        assertDoubt(journal, "no member confirmed");
+    }
+
+    @Test
+    void aReplacedMemberOfAnotherPartitionIsRefused() {
+        final int member = stopCurrentFollower();
+        IoUtil.delete(cluster.journal(member).toFile(), false);
+        final Partition other = new Partition(Partition.indexOf("orders", 2), 2);
+        cluster.start(
+                member,
+                config -> config.withGateway(config.gateway()
+                        .withScope(new GatewayScope(config.gateway().scope().issuer(), other))));
+
+        cluster.awaitFailure("belongs to partition 0/1, but this gateway is partition " + other);
+    }
+
+    @Test
     void aMemberThatLostOnlyItsJournalCopiesIt() {
         final int member = stopCurrentFollower();
         IoUtil.delete(cluster.journal(member).toFile(), false);
@@ -93,6 +173,26 @@ class RebuildTest {
         write(FIRST_WRITES);
 
         assertEquals(numbers(written), cluster.finish());
+    }
+
+    private void startAllAndAwait(final String notice) {
+        IntStream.range(0, TestCluster.MEMBERS).forEach(cluster::start);
+        cluster.await(
+                "all members to report: " + notice,
+                () -> cluster.notices.stream()
+                                .filter(text -> text.contains(notice))
+                                .distinct()
+                                .count()
+                        == TestCluster.MEMBERS);
+    }
+
+    private static void assertDoubt(final Path journal, final String part) {
+        final String doubt = doubtOf(journal);
+        assertTrue(doubt.contains(part), doubt);
+    }
+
+    private static String doubtOf(final Path journal) {
+        return CompletenessCheck.await(journal, Duration.ZERO).doubt().orElseThrow();
     }
 
     private int stopCurrentFollower() {

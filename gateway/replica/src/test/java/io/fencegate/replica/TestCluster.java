@@ -70,11 +70,15 @@ final class TestCluster implements NodeListener, AutoCloseable {
     }
 
     void start(final int member) {
+        start(member, UnaryOperator.identity());
+    }
+
+    void start(final int member, final UnaryOperator<MemberConfig> ownSettings) {
         final MemberConfig config = MemberConfig.of(member, addresses, directory(member), aeronDirectory(member))
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10)))
                 .withTimings(ClusterTimings.deployed(LEADER_TIMEOUT_MS))
                 .withFloor(Floor.NONE);
-        members[member] = GatewayMember.launch(settings.apply(config), this);
+        members[member] = GatewayMember.launch(ownSettings.apply(settings.apply(config)), this);
     }
 
     void stop(final int member) {
@@ -152,6 +156,10 @@ final class TestCluster implements NodeListener, AutoCloseable {
 
     void awaitNotice(final String part) {
         await("a notice with: " + part, () -> notices.stream().anyMatch(notice -> notice.contains(part)));
+    }
+
+    void awaitFailure(final String part) {
+        await("a failure with: " + part, () -> failures.stream().anyMatch(failure -> failure.contains(part)));
     }
 
     void await(final String what, final BooleanSupplier condition) {

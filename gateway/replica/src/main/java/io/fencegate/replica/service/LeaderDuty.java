@@ -2,10 +2,15 @@ package io.fencegate.replica.service;
 
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.replica.log.Leadership;
+import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.replica.transfer.Leader;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayBounds;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -16,14 +21,17 @@ import org.agrona.CloseHelper;
  * applies the opening of its own, it has applied everything that will ever precede its entries. It then
  * sends an empty batch, and serves clients once a majority has confirmed that.
  *
- * <p>The service thread, except for the methods of {@link ReplayBounds}.
+ * <p>The service thread, except for the methods of {@link ReplayBounds} and {@link Leader}.
  */
-final class LeaderDuty implements ReplayBounds {
+final class LeaderDuty implements ReplayBounds, Leader {
     private static final long OPEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final MemberParts parts;
     private final Replica replica;
     private final Consumer<String> progress;
+    private final AtomicReference<CompletableFuture<LogPoint>> endRequested = new AtomicReference<>();
+    private CompletableFuture<LogPoint> endPending;
+    private long endBarrier;
     private long term = QuorumTracker.NO_TERM;
     private LogSession session;
     private long sessionBeganNs;
@@ -69,7 +77,7 @@ final class LeaderDuty implements ReplayBounds {
         if (leadership == null) {
             return 0;
         }
-        return answerInquiry() + leadership.flush(session);
+        return answerInquiry() + respondWithEnd() + leadership.flush(session);
     }
 
     /** Whether the event loop should read more requests before the next log entry is sent. */
@@ -98,6 +106,10 @@ final class LeaderDuty implements ReplayBounds {
         }
         leadership = null;
         inquiryBarrier = 0;
+        if (endPending != null) {
+            endPending.complete(LogPoint.NONE);
+            endPending = null;
+        }
         CloseHelper.close(session);
         session = null;
     }
@@ -110,6 +122,33 @@ final class LeaderDuty implements ReplayBounds {
     @Override
     public boolean isServing() {
         return isServing;
+    }
+
+    @Override
+    public Future<LogPoint> confirmEnd() {
+        if (!isServing) {
+            return CompletableFuture.completedFuture(LogPoint.NONE);
+        }
+        final Future<LogPoint> end =
+                endRequested.updateAndGet(shared -> shared == null ? new CompletableFuture<>() : shared);
+        parts.wakeService().run();
+        return end;
+    }
+
+    /** Callers that arrive after the barrier was requested wait for the next one. */
+    private int respondWithEnd() {
+        int work = 0;
+        if (endPending != null && leadership.acknowledgedBarrier() >= endBarrier) {
+            endPending.complete(replica.state().end());
+            endPending = null;
+            work++;
+        }
+        if (endPending == null && endRequested.get() != null) {
+            endPending = endRequested.getAndSet(null);
+            endBarrier = leadership.requestBarrier();
+            work++;
+        }
+        return work;
     }
 
     private int acknowledge() {

@@ -8,12 +8,13 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
-import io.fencegate.journal.Floor;
+import io.fencegate.replica.backup.PeersFile;
 import io.fencegate.replica.log.LogAdapter;
 import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.JournalServer;
 import io.fencegate.replica.transfer.MemberJournalFiles;
+import io.fencegate.replica.transfer.Peers;
 import io.fencegate.storage.line.EventLoopAgent;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,11 +39,12 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
 
     private final LogAdapter log = new LogAdapter();
     private final MemberParts parts;
-    private final Supplier<JournalSeeding.Peers> peers;
-    private final Floor floor;
+    private final Supplier<Peers> peers;
+    private final JournalSeeding.Start start;
     private final Consumer<String> progress;
     private final Replica replica;
     private final LeaderDuty leader;
+    private final PeersFile peersFile;
     private Cluster cluster;
     private EventLoopAgent line;
     private JournalServer server;
@@ -60,20 +62,21 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
      *
      * @param parts shared with the rest of the member
      * @param peers asked once the member belongs to a cluster
-     * @param floor the token floor of a new journal
+     * @param start how to obtain the journal
      * @param progress receives one-line notices
      */
     public ReplicaService(
             final MemberParts parts,
-            final Supplier<JournalSeeding.Peers> peers,
-            final Floor floor,
+            final Supplier<Peers> peers,
+            final JournalSeeding.Start start,
             final Consumer<String> progress) {
         this.parts = parts;
         this.peers = peers;
-        this.floor = floor;
+        this.start = start;
         this.progress = progress;
         replica = new Replica(parts);
         leader = new LeaderDuty(parts, replica, progress);
+        peersFile = new PeersFile(parts.config().journal().directory());
     }
 
     /** {@return whether the journal is open and clients can connect; any thread} */
@@ -103,17 +106,18 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         final ReplicaSnapshot snapshot = snapshotImage == null ? ReplicaSnapshot.NONE : load(snapshotImage);
         writerSession = snapshot.writerSession();
 
-        final JournalSeeding.Peers members = peers.get();
+        final Peers members = peers.get();
         server = new JournalServer(
                 members.addresses().get(members.memberId()),
                 new MemberJournalFiles(parts.config().journal().directory()),
                 members.clusterId());
-        seeding = new JournalSeeding(DiskWatch.withLowerReserve(parts.config().journal()), members, floor, progress);
+        seeding = new JournalSeeding(DiskWatch.withLowerReserve(parts.config().journal()), members, start, progress);
         if (isCancelled) {
             seeding.close();
         }
         replica.open(seeding, snapshot.point(), leader, this::idle);
-        server.offer(replica.journal(), leader::isServing);
+        server.offer(replica.journal(), start.partition(), leader);
+        peersFile.write(members);
         line = replica.agents().line();
         isOpen = true;
     }
@@ -204,7 +208,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             isOpen = false;
-            CloseHelper.closeAll(server, replica);
+            CloseHelper.closeAll(server == null ? null : peersFile::delete, server, replica);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.replica.state.LogPoint;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -19,7 +21,6 @@ import java.util.stream.Stream;
 /** One connection to a peer's {@link JournalServer}. Another thread may close it. */
 final class JournalReceiver implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 1000;
-    private static final int GREETING_TIMEOUT_MS = 2000;
 
     private final Socket socket = new Socket();
     private DataInputStream in;
@@ -31,14 +32,22 @@ final class JournalReceiver implements AutoCloseable {
     }
 
     Greeting connect(final InetSocketAddress peer, final long clusterId) throws IOException {
-        socket.connect(new InetSocketAddress(peer.getHostString(), peer.getPort()), CONNECT_TIMEOUT_MS);
-        socket.setSoTimeout(GREETING_TIMEOUT_MS);
-        socket.setTcpNoDelay(true);
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-        out = new DataOutputStream(socket.getOutputStream());
-        out.writeInt(Transfer.MAGIC);
-        out.writeLong(clusterId);
+        request(peer, Transfer.MAGIC, clusterId);
         return new Greeting(in.readLong(), in.readBoolean());
+    }
+
+    Partition queryPartition(final InetSocketAddress peer, final long clusterId) throws IOException {
+        request(peer, Transfer.PARTITION_QUERY, clusterId);
+        try {
+            return new Partition(in.readInt(), in.readInt());
+        } catch (final IllegalArgumentException invalid) {
+            throw new IOException("the peer sent an invalid partition", invalid);
+        }
+    }
+
+    LogPoint queryEnd(final InetSocketAddress peer, final long clusterId) throws IOException {
+        request(peer, Transfer.END_QUERY, clusterId);
+        return new LogPoint(in.readLong(), in.readLong(), in.readInt());
     }
 
     /** Makes the directory a synced copy of the peer's journal. Files that it already has are not sent again. */
@@ -62,6 +71,16 @@ final class JournalReceiver implements AutoCloseable {
     @Override
     public void close() throws IOException {
         socket.close();
+    }
+
+    private void request(final InetSocketAddress peer, final int magic, final long clusterId) throws IOException {
+        socket.connect(new InetSocketAddress(peer.getHostString(), peer.getPort()), CONNECT_TIMEOUT_MS);
+        socket.setSoTimeout(Transfer.RESPONSE_TIMEOUT_MS);
+        socket.setTcpNoDelay(true);
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        out = new DataOutputStream(socket.getOutputStream());
+        out.writeInt(magic);
+        out.writeLong(clusterId);
     }
 
     private void receive(final Path file, final long length) throws IOException {

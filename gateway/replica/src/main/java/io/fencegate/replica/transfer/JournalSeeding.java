@@ -1,5 +1,6 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
@@ -13,8 +14,8 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.UnfitMemberException;
 import io.fencegate.replica.transfer.JournalReceiver.Greeting;
+import io.fencegate.storage.recovery.ScopeMismatchException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,35 +27,46 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives a member a journal that reaches its snapshot: its own, or else a verified copy of a peer's. In a new cluster,
  * member 0 creates the journal and the others copy it.
  *
+ * <p>A journal that cannot be used stays as it is while no peer has a better one. A damaged one stays until its
+ * replacement is verified.
+ *
  * <p>The service thread, before the member votes. Another thread may close it.
  */
 public final class JournalSeeding implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(JournalSeeding.class);
+    private static final String ADVICE = "; start the other members. If none has a good journal, see \"Recover from the"
+            + " loss of a majority\" in docs/replication.md";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final JournalConfig config;
     private final MemberJournalFiles files;
     private final Peers peers;
-    private final Floor floor;
+    private final Start start;
     private final Consumer<String> progress;
     private volatile JournalReceiver receiver;
     private volatile boolean isClosed;
     private String reported = "";
     private int failures;
+    private String defect;
+    private boolean isOnlyBehind;
+    private boolean hasTriedTakeBack;
 
     /**
-     * The members of a cluster.
+     * What a member's start is told.
      *
-     * @param clusterId identifies the cluster
-     * @param memberId this member
-     * @param addresses of all members' {@link JournalServer}s, by member ID
+     * @param floor the token floor of a new journal, or {@link Floor#UNTOLD} if none may be created
+     * @param partition that the member is set to
+     * @param journalDefect what the member's previous run found wrong with its journal, or null
      */
-    public record Peers(long clusterId, int memberId, List<InetSocketAddress> addresses) {}
+    public record Start(Floor floor, Partition partition, String journalDefect) {}
 
     private record Offer(int memberId, Greeting greeting) {
         /** The longest journal may end in records that were never acknowledged, but the leader's does not. */
@@ -73,14 +85,15 @@ public final class JournalSeeding implements AutoCloseable {
      *
      * @param config of the member's journal
      * @param peers the cluster
-     * @param floor the token floor of a new journal, or {@link Floor#UNTOLD} if none may be created
+     * @param start what the member is told
      * @param progress receives one-line notices
      */
     public JournalSeeding(
-            final JournalConfig config, final Peers peers, final Floor floor, final Consumer<String> progress) {
+            final JournalConfig config, final Peers peers, final Start start, final Consumer<String> progress) {
         this.config = config;
         this.peers = peers;
-        this.floor = floor;
+        this.start = start;
+        defect = start.journalDefect();
         this.progress = progress;
         files = new MemberJournalFiles(config.directory());
     }
@@ -92,11 +105,12 @@ public final class JournalSeeding implements AutoCloseable {
      * @param handlers supplies one for each journal that is opened; the last one counts
      * @return the journal
      * @throws UnfitMemberException if the directory holds something else, or a new journal lacks its floor
+     * @throws ScopeMismatchException if the peer to copy from is another partition's
      * @throws CancellationException if this is closed meanwhile
      */
     public Journal open(final long positionMin, final Supplier<RecoveryHandler> handlers) {
         while (!isClosed) {
-            if (!files.hasJournal()) {
+            if (defect != null || !files.hasJournal()) {
                 obtain(positionMin);
                 continue;
             }
@@ -107,12 +121,12 @@ public final class JournalSeeding implements AutoCloseable {
                     return journal;
                 }
                 journal.close();
-                report("has a journal that ends before its snapshot: positionLast=" + journal.position());
-                files.demote();
+                isOnlyBehind = true;
+                defect = "has a journal that ends before its snapshot: positionLast=" + journal.position();
             } catch (final JournalCorruptException | JournalForeignException damaged) {
-                report("has a damaged journal, which is moved to " + files.damaged() + ": " + damaged.getMessage());
-                files.setAside();
+                defect = "has a damaged journal: " + damaged.getMessage();
             }
+            report(defect);
         }
         throw new CancellationException("the member is closing");
     }
@@ -152,13 +166,30 @@ public final class JournalSeeding implements AutoCloseable {
             copyFrom(donors.get(failures % donors.size()).memberId());
         } else if (isNew && peers.memberId() == 0) {
             create();
-        } else {
-            report(
-                    isNew
-                            ? "is waiting for member 0 to create the journal, which needs --floor"
-                            : "has no journal and is asking the other members for one");
+        } else if (isNew || !tryTakeBack(positionMin)) {
+            report(isNew ? "is waiting for member 0 to create the journal, which needs --floor" : waitingNotice());
             LockSupport.parkNanos(RETRY_NS);
         }
+    }
+
+    private String waitingNotice() {
+        return (files.hasJournal()
+                        ? "keeps its unusable journal unchanged until another member has a good one"
+                        : "has no journal and is asking the other members for one")
+                + ADVICE;
+    }
+
+    private boolean tryTakeBack(final long positionMin) {
+        if (hasTriedTakeBack || files.hasJournal()) {
+            return false;
+        }
+        hasTriedTakeBack = true;
+        if (!files.tryTakeBack(ownRole(), positionMin)) {
+            return false;
+        }
+        defect = null;
+        report("has verified the journal in " + files.damaged() + ", and uses it again");
+        return true;
     }
 
     private List<Offer> askPeers() {
@@ -176,17 +207,27 @@ public final class JournalSeeding implements AutoCloseable {
     }
 
     private void copyFrom(final int member) {
+        requireSamePartition(member);
         report("is copying the journal from member " + member);
         try (JournalReceiver peer = newReceiver()) {
-            peer.connect(peers.addresses().get(member), peers.clusterId());
+            if (peer.connect(peers.addresses().get(member), peers.clusterId()).position() <= 0) {
+                throw new IOException("its journal is no longer open");
+            }
+            if (isOnlyBehind) {
+                // It is intact, and the peer's is newer. Copying over it needs no room for a second journal.
+                isOnlyBehind = false;
+                files.demote();
+            }
             new JournalDirectory(files.copy()).make();
             peer.copyTo(files.copy());
             final JournalReport copy = JournalVerifier.verify(files.copy());
             if (copy.violation() != null) {
                 throw copy.violation();
             }
+            final String replaced = files.hasJournal() ? "; the old one is in " + files.damaged() : "";
             files.install(files.copy(), ownRole());
-            report("has copied and verified the journal: positionLast=" + copy.positionLast());
+            defect = null;
+            report("has copied and verified the journal: positionLast=" + copy.positionLast() + replaced);
         } catch (final IOException | JournalCorruptException | JournalForeignException e) {
             failures++;
             if (!isClosed) {
@@ -196,17 +237,29 @@ public final class JournalSeeding implements AutoCloseable {
         }
     }
 
+    /** The partition is stored beside a member's journal, so a copy does not bring it along. */
+    private void requireSamePartition(final int member) {
+        try (JournalReceiver peer = newReceiver()) {
+            final Partition partition = peer.queryPartition(peers.addresses().get(member), peers.clusterId());
+            if (!partition.equals(start.partition())) {
+                throw ScopeMismatchException.of(partition, start.partition(), "that of member " + member);
+            }
+        } catch (final IOException noResponse) {
+            LOGGER.debug("a member of an earlier release does not name its partition: member={}", member, noResponse);
+        }
+    }
+
     /** In a directory of its own, so that an interrupted first start leaves no sign of a history. */
     private void create() {
         final Path draft = JournalDirectory.fresh(files.journal());
         IoUtil.delete(draft.toFile(), false);
-        if (!floor.isTold()) {
+        if (!start.floor().isTold()) {
             throw new UnfitMemberException("no member has a journal, so fences may have been lost. If this cluster is"
                     + " new, start member 0 once with --floor 0. Otherwise use --floor TOKEN with a newly issued"
                     + " token, or import a journal");
         }
         final JournalConfig small = new JournalConfig(draft, 1 << 20, 0, config.fenceLogReserveLength());
-        Journal.open(small, floor, new NothingToRecover()).close();
+        Journal.open(small, start.floor(), new NothingToRecover()).close();
         files.install(draft, ownRole());
     }
 

@@ -1,5 +1,7 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.core.grant.Partition;
+import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.UnfitMemberException;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -11,7 +13,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +32,8 @@ public final class JournalServer implements AutoCloseable {
     private final MemberJournalFiles files;
     private final long clusterId;
     private volatile Donor donor;
-    private volatile BooleanSupplier isLeader = () -> false;
+    private volatile Leader leader;
+    private volatile Partition partition;
 
     /**
      * Starts to listen. Until {@link #offer} is called, peers only learn whether there is a journal.
@@ -49,10 +54,12 @@ public final class JournalServer implements AutoCloseable {
      * Makes the journal available.
      *
      * @param journal which is open and has passed recovery
-     * @param isLeading whether this member leads; the leader's journal is the best one to copy
+     * @param ownPartition that the journal belongs to
+     * @param leadership of this member; the leader's journal is the best one to copy
      */
-    public void offer(final Donor journal, final BooleanSupplier isLeading) {
-        isLeader = isLeading;
+    public void offer(final Donor journal, final Partition ownPartition, final Leader leadership) {
+        partition = ownPartition;
+        leader = leadership;
         donor = journal;
     }
 
@@ -103,21 +110,48 @@ public final class JournalServer implements AutoCloseable {
             socket.setTcpNoDelay(true);
             final DataInputStream in = new DataInputStream(socket.getInputStream());
             final DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-            if (in.readInt() != Transfer.MAGIC || in.readLong() != clusterId) {
+            final int magic = in.readInt();
+            if (in.readLong() != clusterId) {
                 return;
             }
-            final Donor journal = donor;
-            out.writeLong(journal != null ? journal.position() : unavailability());
-            out.writeBoolean(isLeader.getAsBoolean());
-            out.flush();
-            if (in.read() > 0 && journal != null) {
-                new JournalSender(files.journal(), in, out).send(journal);
+            if (magic == Transfer.MAGIC) {
+                sendJournal(in, out);
+            } else if (magic == Transfer.PARTITION_QUERY && donor != null) {
+                out.writeInt(partition.index());
+                out.writeInt(partition.count());
+            } else if (magic == Transfer.END_QUERY) {
+                final LogPoint end = donor == null ? LogPoint.NONE : awaitEnd();
+                out.writeLong(end.journalId());
+                out.writeLong(end.position());
+                out.writeInt(end.fingerprint());
             }
+            out.flush();
         } catch (final IOException | UncheckedIOException e) {
             // The receiver reports it and tries again.
             LOGGER.debug("a journal copy was interrupted: peer={}", socket.getRemoteSocketAddress(), e);
         } finally {
             connections.remove(socket);
+        }
+    }
+
+    private void sendJournal(final DataInputStream in, final DataOutputStream out) throws IOException {
+        final Donor journal = donor;
+        out.writeLong(journal != null ? journal.position() : unavailability());
+        out.writeBoolean(journal != null && leader.isServing());
+        out.flush();
+        if (in.read() > 0 && journal != null) {
+            new JournalSender(files.journal(), in, out).send(journal);
+        }
+    }
+
+    private LogPoint awaitEnd() {
+        try {
+            return leader.confirmEnd().get(Transfer.RESPONSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (final ExecutionException | TimeoutException unconfirmed) {
+            return LogPoint.NONE;
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return LogPoint.NONE;
         }
     }
 

@@ -6,6 +6,7 @@ import io.fencegate.journal.JournalRole;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.agrona.IoUtil;
  * <pre>
  *   journal/           the journal
  *   journal.copy/      a copy in progress
- *   journal.damaged/   the last journal that was given up, for inspection; it may be deleted
+ *   journal.damaged/   the last journal that a verified copy replaced, for inspection; it may be deleted
  * </pre>
  *
  * @param journal the journal directory
@@ -50,34 +51,37 @@ public record MemberJournalFiles(Path journal) {
     }
 
     /**
-     * Makes a complete directory the journal.
+     * Makes a complete directory the journal. An existing one takes the place of the journal given up before.
      *
-     * @param complete a sibling of the journal directory
+     * @param complete a verified sibling of the journal directory
      * @param role to store in it first
      */
     public void install(final Path complete, final JournalRole role) {
         role.store(complete);
+        if (hasJournal()) {
+            IoUtil.delete(damaged().toFile(), false);
+            move(journal, damaged());
+        }
         move(complete, journal);
     }
 
-    /** Gives up a damaged journal, in place of the one given up before. */
-    public void setAside() {
-        IoUtil.delete(damaged().toFile(), false);
-        move(journal, damaged());
-    }
-
     /**
-     * Removes the records after a position. If that fails or is interrupted, the journal is left as a copy in progress.
+     * Removes the records after a position. If that is interrupted, the journal is left as a copy in progress.
      *
      * @param position of the last record to keep
-     * @throws JournalCorruptException if the journal cannot return to that position
+     * @throws JournalCorruptException if the journal cannot return to that position; it is back in its place then
      */
     public void rewind(final long position) {
         demote();
-        JournalRewind.to(copy(), position);
-        final JournalReport report = JournalVerifier.verifyCopy(copy());
-        if (report.violation() != null) {
-            throw report.violation();
+        try {
+            JournalRewind.to(copy(), position);
+            final JournalReport report = JournalVerifier.verifyCopy(copy());
+            if (report.violation() != null) {
+                throw report.violation();
+            }
+        } catch (final JournalCorruptException impossible) {
+            move(copy(), journal);
+            throw impossible;
         }
         move(copy(), journal);
     }
@@ -86,6 +90,26 @@ public record MemberJournalFiles(Path journal) {
     void demote() {
         IoUtil.delete(copy().toFile(), false);
         move(journal, copy());
+    }
+
+    /**
+     * Takes back a journal that an earlier release gave up without a replacement, if it verifies and is long enough.
+     * Returns whether it did.
+     */
+    boolean tryTakeBack(final JournalRole role, final long positionMin) {
+        if (!JournalRole.of(damaged()).equals(role)) {
+            return false;
+        }
+        try {
+            final JournalReport report = JournalVerifier.verify(damaged());
+            if (!report.isIntact() || report.positionLast() < positionMin) {
+                return false;
+            }
+        } catch (final JournalForeignException unreadable) {
+            return false;
+        }
+        move(damaged(), journal);
+        return true;
     }
 
     /** Whether there are signs that the cluster already has a history. Checked so that no rename hides them. */

@@ -20,13 +20,26 @@ import java.util.zip.CRC32C;
  *     donor      false if that is its own file's; else true, and chunks of (length, bytes) until a length of 0
  *   donor      an empty name
  * </pre>
+ *
+ * <p>The same port takes two queries. A member of an earlier release closes the connection instead of responding.
+ *
+ * <pre>
+ *   PARTITION_QUERY, clusterId   the index and count of the member's partition
+ *   END_QUERY, clusterId         journalId, position and fingerprint of a record that is not before any acknowledged
+ *                                one; zeros unless a majority has confirmed, after the query, that the member leads
+ * </pre>
  */
 final class Transfer {
     static final int MAGIC = 0x4647_0401;
+    static final int PARTITION_QUERY = 0x4647_0501;
+    static final int END_QUERY = 0x4647_0601;
     static final long NO_JOURNAL = 0;
     static final long UNAVAILABLE = -1;
     static final long NO_FILE = -1;
     static final int CHUNK_LENGTH = 256 << 10;
+
+    /** How long a member may take to respond to a greeting or a query. */
+    static final int RESPONSE_TIMEOUT_MS = 2000;
 
     /** The peer may be computing the checksum of a whole segment. */
     static final int READ_TIMEOUT_MS = 30_000;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalConfig;
@@ -13,18 +14,21 @@ import io.fencegate.journal.JournalRetention;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.replica.state.LogPoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies a journal between members while its files change. */
-class JournalTransferTest implements RecoveryHandler {
+class JournalTransferTest implements RecoveryHandler, Leader {
     private static final long CLUSTER_ID = 7;
 
     @Test
@@ -36,7 +40,7 @@ class JournalTransferTest implements RecoveryHandler {
                 JournalServer server = new JournalServer(address, new MemberJournalFiles(source), CLUSTER_ID);
                 JournalReceiver receiver = new JournalReceiver()) {
             fillSegments(journal);
-            server.offer(new RetainingDonor(journal, source), () -> true);
+            server.offer(new RetainingDonor(journal, source), Partition.WHOLE, this);
             receiver.connect(address, CLUSTER_ID);
             receiver.copyTo(copy);
 
@@ -45,6 +49,16 @@ class JournalTransferTest implements RecoveryHandler {
             assertNull(report.violation());
             assertEquals(journal.position(), report.positionLast());
         }
+    }
+
+    @Override
+    public boolean isServing() {
+        return false;
+    }
+
+    @Override
+    public Future<LogPoint> confirmEnd() {
+        return CompletableFuture.completedFuture(LogPoint.NONE);
     }
 
     @Override
