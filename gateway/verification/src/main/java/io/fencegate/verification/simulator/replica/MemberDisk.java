@@ -10,6 +10,8 @@ final class MemberDisk implements ReplicaJournal {
     private final MemberContext context;
     private RaftLog log = new RaftLog();
     private SimulatedJournal journal = new SimulatedJournal();
+    private boolean isLogRejected;
+    private boolean isJournalRejected;
     private long fullFromNs;
     private long lowUntilNs;
     private int appendsToLive = Integer.MAX_VALUE;
@@ -25,6 +27,7 @@ final class MemberDisk implements ReplicaJournal {
 
     void log(final RaftLog replacement) {
         log = replacement;
+        isLogRejected = false;
     }
 
     /** The journal, or null if it is lost or set aside. */
@@ -34,6 +37,31 @@ final class MemberDisk implements ReplicaJournal {
 
     void journal(final SimulatedJournal replacement) {
         journal = replacement;
+        isJournalRejected = false;
+    }
+
+    /** Marks the log as wrong. It stays on the disk until the member may give it up. */
+    void rejectLog() {
+        isLogRejected = true;
+    }
+
+    boolean isLogRejected() {
+        return isLogRejected;
+    }
+
+    /** Marks the journal as wrong. It stays on the disk until a copy replaces it. */
+    void rejectJournal() {
+        isJournalRejected = true;
+    }
+
+    boolean isJournalRejected() {
+        return isJournalRejected;
+    }
+
+    /** Only the process knows what it has rejected, so the next one has to find out again. */
+    void forgetRejections() {
+        isLogRejected = false;
+        isJournalRejected = false;
     }
 
     /** Makes the disk low on space from now on, and full after a delay. */

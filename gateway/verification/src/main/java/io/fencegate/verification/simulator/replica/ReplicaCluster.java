@@ -88,12 +88,13 @@ public final class ReplicaCluster {
     public boolean mayLose(final SimulatedMember lost) {
         final List<MemberDisk> disks = members.stream()
                 .map(SimulatedMember::disk)
-                .filter(disk -> disk.log() != null)
+                .filter(disk -> disk.log() != null && !disk.isLogRejected())
                 .toList();
         final int purged =
                 disks.stream().mapToInt(disk -> disk.log().start()).max().orElse(0);
         final long intact = disks.stream()
-                .filter(disk -> disk != lost.disk() && disk.journal() != null && reaches(disk.log(), purged, disks))
+                .filter(disk -> disk != lost.disk() && disk.journal() != null && !disk.isJournalRejected())
+                .filter(disk -> reaches(disk.log(), purged, disks))
                 .count();
         return intact >= context.settings().majority();
     }

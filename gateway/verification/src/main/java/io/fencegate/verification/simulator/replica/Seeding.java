@@ -1,5 +1,6 @@
 package io.fencegate.verification.simulator.replica;
 
+import io.fencegate.replica.state.SetAsideRule;
 import io.fencegate.verification.simulator.world.FaultKind;
 import java.util.Comparator;
 import java.util.List;
@@ -25,11 +26,20 @@ final class Seeding {
 
     /** Copies what is missing. Returns whether the member has a log, and a journal that reaches its snapshot. */
     boolean tryComplete() {
+        if (disk.isLogRejected()) {
+            final long running =
+                    reachablePeers().stream().filter(SimulatedMember::isOpen).count();
+            if (!SetAsideRule.mayGiveUpLog(running, members.size())) {
+                return false;
+            }
+            disk.log(null);
+        }
         if (disk.log() == null && !tryCopyLog()) {
             return false;
         }
         final long positionMin = MemberService.snapshotOf(disk.log()).point().position();
-        return disk.journal() != null && disk.journal().position() >= positionMin || tryCopyJournal(positionMin);
+        final boolean hasJournal = disk.journal() != null && !disk.isJournalRejected();
+        return hasJournal && disk.journal().position() >= positionMin || tryCopyJournal(positionMin);
     }
 
     /** The copy must be as new as every other member's log, and forbids votes in the terms that they know. */

@@ -169,6 +169,7 @@ public final class SimulatedMember extends Actor {
     @Override
     protected void onKilled() {
         frontEnd.onKilled();
+        disk.forgetRejections();
         if (isOpen()) {
             service.close();
         }
@@ -186,11 +187,11 @@ public final class SimulatedMember extends Actor {
         } catch (final DivergedJournalException diverged) {
             restart(diverged.isLogWrong() ? FaultKind.LOG_DIVERGED : FaultKind.JOURNAL_DIVERGED);
             if (diverged.isLogWrong()) {
-                disk.log(null);
+                disk.rejectLog();
             } else if (diverged.rewindPosition() > 0) {
                 disk.journal().truncate(diverged.rewindPosition());
             } else {
-                disk.journal(null);
+                disk.rejectJournal();
             }
         } catch (final ProcessDiedException died) {
             restart(FaultKind.GATEWAY_KILLED);
@@ -221,7 +222,7 @@ public final class SimulatedMember extends Actor {
                     restart(FaultKind.APPLIED_ENTRIES_TRUNCATED);
                 } else if (next == SimulatedConsensus.Next.RESEED) {
                     restart(FaultKind.LOG_OUTDATED);
-                    disk.log(null);
+                    disk.rejectLog();
                 }
             }
         }
