@@ -13,12 +13,16 @@ import io.fencegate.journal.JournalTrimmedException;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
+import io.fencegate.replica.backup.CompletenessCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fencegate backup}. */
@@ -27,17 +31,21 @@ import picocli.CommandLine.Parameters;
         description = {
             "Back up a gateway's journal, also while it runs.",
             "Adds a verified, numbered backup to TARGET. It has every write that was acknowledged before the command began,"
-                    + " and shares unchanged segments with the previous backup. Keys and credentials are not included."
+                    + " and shares unchanged segments with the previous backup. Keys and credentials are not included.",
+            "For a member of a replicated gateway, it first asks the leader and waits for the member to catch up. If that"
+                    + " is not possible, it warns that writes may be missing, and prints complete=false."
         },
         footer = {
             "",
             "Example:",
             "  $ fencegate backup /var/lib/fencegate /backup/fencegate",
             "",
-            "Exit codes: 0 success; 2 invalid usage, no journal, or the target is unusable or full; 4 the journal is damaged."
+            "Exit codes: 0 success; 2 invalid usage, no journal, or the target is unusable or full;"
+                    + " 3 --require-complete was given and writes may be missing; 4 the journal is damaged."
         })
 public final class BackupCommand implements Callable<Integer> {
     private static final String UNCHANGED = "; no backup was added, and earlier ones are unchanged";
+    private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
     private final Terminal terminal;
 
@@ -56,6 +64,11 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Directory for this journal's backups; it is created if missing.")
     private Path target;
 
+    @Option(
+            names = "--require-complete",
+            description = "Fail, instead of warning, if acknowledged writes may be missing.")
+    private boolean isCompleteRequired;
+
     /**
      * Creates the command.
      *
@@ -67,17 +80,46 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final JournalBackup.Result backup = backUp(JournalChoice.longest(directory, terminal));
+        final Path journal = JournalChoice.longest(directory, terminal);
+        final CompletenessCheck.Result check = checkCompleteness(journal);
+        if (check.doubt().isPresent() && isCompleteRequired) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE, warningOf(check.doubt().get()) + UNCHANGED);
+        }
+        final JournalBackup.Result backup = backUp(journal);
+        final Optional<String> warning = check.doubtAt(backup.position()).map(BackupCommand::warningOf);
+        print(backup, warning);
+        warning.ifPresent(text -> terminal.say("warning: " + text));
+        return (warning.isPresent() && isCompleteRequired ? ExitCode.NOT_REACHABLE : ExitCode.DONE).code();
+    }
+
+    private static String warningOf(final String doubt) {
+        return "the backup may lack acknowledged writes: " + doubt + "; back up a running member that is up to date";
+    }
+
+    private CompletenessCheck.Result checkCompleteness(final Path journal) {
+        final Progress progress = Progress.begin(terminal, "waiting for the leader to confirm the journal's end");
+        try {
+            return CompletenessCheck.await(journal, MEMBER_TIMEOUT);
+        } catch (final UncheckedIOException failed) {
+            throw new CommandException(ExitCode.USAGE, Failures.describe(failed) + UNCHANGED);
+        } finally {
+            progress.close();
+        }
+    }
+
+    private void print(final JournalBackup.Result backup, final Optional<String> warning) {
+        final JsonObject json = new JsonObject()
+                .put("backup", backup.directory().toString())
+                .put("position", backup.position())
+                .put("bytesCopied", backup.bytesCopied())
+                .put("complete", warning.isEmpty());
+        warning.ifPresent(text -> json.put("warning", text));
         terminal.print(
                 output.json()
-                        ? new JsonObject()
-                                .put("backup", backup.directory().toString())
-                                .put("position", backup.position())
-                                .put("bytesCopied", backup.bytesCopied())
-                                .toString()
+                        ? json.toString()
                         : "BACKED_UP backup=" + backup.directory() + " position=" + backup.position() + " bytesCopied="
-                                + backup.bytesCopied());
-        return ExitCode.DONE.code();
+                                + backup.bytesCopied() + (warning.isEmpty() ? "" : " complete=false"));
     }
 
     private JournalBackup.Result backUp(final Path journal) {

@@ -1,0 +1,87 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.journal.JournalRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code fencegate backup} reports, and what the other commands do when they are pointed at a backup. */
+class BackupTest {
+    private Path journal;
+    private Path backups;
+
+    @BeforeEach
+    void writeJournal(@TempDir final Path directory) {
+        journal = directory.resolve("data/journal");
+        backups = directory.resolve("backups");
+        try (SampleJournal sample = new SampleJournal(journal, 1 << 20)) {
+            sample.fence(0, "orders", 1, "");
+            sample.write(0, 1, 3);
+        }
+    }
+
+    @Test
+    void aStoppedMembersBackupIsNotReportedAsComplete() {
+        assertTrue(backUp("--json", "--require-complete").out().contains("\"complete\":true"));
+        JournalRole.memberOf(7).store(journal);
+
+        final InProcess refused = backUp("--require-complete");
+        assertEquals(3, refused.exitCode(), refused.err());
+        assertFalse(Files.exists(backups.resolve("backup-000002")));
+        final InProcess text = backUp();
+        assertEquals(0, text.exitCode(), text.err());
+        assertTrue(text.out().strip().endsWith(" complete=false"), text.out());
+        assertTrue(text.err().contains("may lack acknowledged writes: this member is not running"), text.err());
+        assertTrue(backUp("--json").out().contains("\"complete\":false,\"warning\":\"the backup may lack"));
+    }
+
+    @Test
+    void commandsThatChangeAJournalRefuseABackup() throws IOException {
+        assertEquals(0, backUp().exitCode());
+        final List<Path> before = tree();
+        final String elsewhere = backups.resolveSibling("elsewhere").toString();
+
+        for (final String name : List.of("", "backup-000001", "backup-000001/journal")) {
+            final String path = backups.resolve(name).toString();
+            assertRefused("journal", "checkpoint", path);
+            assertRefused("journal", "retain", path, "--last", "0");
+            assertRefused("journal", "repair", path, "--cut-at", "3");
+            assertRefused("journal", "import", path, "--floor", "0", "--dir", elsewhere);
+            assertRefused("journal", "import", journal.toString(), "--dir", path);
+            assertRefused("restore", backups.toString(), "--floor", "9", "--dir", path);
+            assertRefused("gateway", "--floor", "9", "--dir", path);
+            assertRefused("up", "--floor", "9", "--dir", path);
+        }
+        assertEquals(before, tree());
+        final InProcess audit = InProcess.run(
+                "audit", "--verify", backups.resolve("backup-000001").toString());
+        assertEquals(0, audit.exitCode(), audit.err());
+    }
+
+    private InProcess backUp(final String... options) {
+        return InProcess.run(
+                Stream.concat(Stream.of("backup", journal.toString(), backups.toString()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private List<Path> tree() throws IOException {
+        try (Stream<Path> paths = Files.walk(backups)) {
+            return paths.sorted().toList();
+        }
+    }
+
+    private static void assertRefused(final String... args) {
+        final InProcess run = InProcess.run(args);
+        assertEquals(2, run.exitCode(), List.of(args) + run.err());
+        assertTrue(run.err().contains("must not be changed"), List.of(args) + run.err());
+    }
+}
