@@ -87,10 +87,10 @@
 
     <sbe:message name="Replay" id="7" description="Asks for the accepted records of a resource, in their order; the only request of a connection of its own">
         <field name="clientId" id="1" type="int64" description="The client that asks"/>
-        <field name="position" id="2" type="int64" description="Records from this position on; 0: from the oldest one that is kept"/>
+        <field name="position" id="2" type="int64" description="Records from this position on; 0: from the oldest one that is kept; the highest int64, with following 2: from the record that a Read would return"/>
         <field name="token" id="3" type="int64" description="Records of this token and later ones; 0: of any"/>
         <field name="sequence" id="4" type="int64" description="Of that token, records from this sequence on"/>
-        <field name="following" id="5" type="uint8" description="1: goes on with what is accepted later; 0: ends with the last record accepted by now"/>
+        <field name="following" id="5" type="uint8" description="0: ends with the last record accepted by now; 1: goes on with what is accepted later; 2: the same, with ReplayProgress messages"/>
         <data name="resource" id="6" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
@@ -117,6 +117,10 @@
         <field name="sequence" id="2" type="int64" description="Of the write"/>
         <field name="payloadLength" id="3" type="int32" description="In bytes"/>
         <field name="payloadCrc" id="4" type="uint32" description="CRC32C of the payload"/>
+    </sbe:message>
+
+    <sbe:message name="Pin" id="13" description="Keeps the fence with this token from being reclaimed until the session ends, without opening it; has no response">
+        <field name="token" id="1" type="int64" description="Of the fence; only a session's first Pin counts"/>
     </sbe:message>
 
     <!-- gateway to client -->
@@ -213,6 +217,12 @@
     </sbe:message>
 
     <sbe:message name="LoginAccepted" id="31" description="The client is let in: what was refused with LOGIN_REQUIRED may be sent again"/>
+
+    <sbe:message name="ReplayProgress" id="32" description="How far the gateway has read its journal for a follower that asked for these messages">
+        <field name="position" id="1" type="int64" description="Every requested record up to here has been sent"/>
+        <field name="positionEnd" id="2" type="int64" description="Of the journal's last durable record"/>
+        <field name="generationTrimmed" id="3" type="int64" description="Of the last record that retention has removed, 0 if there is none"/>
+    </sbe:message>
 
     <!-- client to sequencer -->
 

@@ -8,6 +8,7 @@ import io.fencegate.codecs.wire.KeepAliveDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PendingWriteDecoder;
+import io.fencegate.codecs.wire.PinDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
@@ -48,6 +49,9 @@ public final class WireTemplates {
 
     /** The template ID of {@code PendingWrite}. */
     public static final int PENDING_WRITE = PendingWriteDecoder.TEMPLATE_ID;
+
+    /** The template ID of {@code Pin}. */
+    public static final int PIN = PinDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

@@ -3,6 +3,7 @@ package io.fencegate.codecs;
 import io.fencegate.codecs.wire.ReplayBegunEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.codecs.wire.ReplayEndedEncoder;
+import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -43,6 +44,14 @@ final class ReplayMessages {
                         .timestampNs(0x1502030405060708L)
                         .payloadCrc(0xF7F2F3F4L)
                         .putPayload(PAYLOAD, 0, PAYLOAD.length)
+                        .encodedLength());
+        messages.put(
+                "ReplayProgress",
+                (buffer, header) -> new ReplayProgressEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .position(0x1102030405060708L)
+                        .positionEnd(0x1202030405060708L)
+                        .generationTrimmed(0x1302030405060708L)
                         .encodedLength());
         messages.put(
                 "ReplayEnded",

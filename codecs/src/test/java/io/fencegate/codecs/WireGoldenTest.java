@@ -28,6 +28,7 @@ import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.OpenRefusedEncoder;
 import io.fencegate.codecs.wire.OpenedEncoder;
 import io.fencegate.codecs.wire.PendingWriteEncoder;
+import io.fencegate.codecs.wire.PinEncoder;
 import io.fencegate.codecs.wire.QueuedEncoder;
 import io.fencegate.codecs.wire.RaiseFloorEncoder;
 import io.fencegate.codecs.wire.ReadByHandleEncoder;
@@ -326,6 +327,12 @@ class WireGoldenTest {
                         .sequence(0x1202030405060708L)
                         .payloadLength(0x130B0C0D)
                         .payloadCrc(0xF4F2F3F4L)
+                        .encodedLength());
+        messages.put(
+                "Pin",
+                (buffer, header) -> new PinEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .token(0x1102030405060708L)
                         .encodedLength());
         messages.put(
                 "Close",
