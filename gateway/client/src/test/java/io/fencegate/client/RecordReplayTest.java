@@ -2,6 +2,7 @@ package io.fencegate.client;
 
 import static io.fencegate.client.ScriptedReplays.begun;
 import static io.fencegate.client.ScriptedReplays.ended;
+import static io.fencegate.client.ScriptedReplays.progress;
 import static io.fencegate.client.ScriptedReplays.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replay as its client hears it: each record once, over lost connections, restarted gateways and garbage. */
@@ -158,6 +160,69 @@ class RecordReplayTest {
         assertEquals(List.of("record 1", "record 2", "record 3", "record 4"), told);
         assertEquals(List.of(0L, 20L, 20L, 30L, 40L, 40L), gateway.asked);
         assertEquals(List.of(true, true, false, true, true, false), gateway.followed);
+    }
+
+    private void readUntil(final int records) {
+        Await.until(() -> {
+            gateway.work();
+            replay.poll(this::tell, 10);
+            return told.size() == records;
+        });
+    }
+
+    /** Scripts a follower that has read up to a position when its gateway restarts and has trimmed up to 98. */
+    private void followUntilTrimmed(final long positionRead) {
+        replay = client.replay(ReplayRange.of("orders").following());
+        gateway.script.add(List.of(begun(JOURNAL, 1), record(1), progress(positionRead, positionRead, 0)));
+        gateway.script.add(List.of(begun(JOURNAL, 2)));
+        gateway.script.add(List.of(begun(JOURNAL, 2), ended(Verdict.TRIMMED)));
+    }
+
+    @Test
+    void aFollowerResumesIfRetentionRemovedOnlyWhatItHadRead() {
+        followUntilTrimmed(98);
+        gateway.script.add(List.of(begun(JOURNAL, 2), progress(98, 100, 1), record(10)));
+        readUntil(2);
+        assertEquals(List.of("record 1", "record 10"), told);
+        assertEquals(List.of(0L, 10L, 10L, 99L), gateway.asked);
+    }
+
+    @ParameterizedTest(name = "read up to {0}, and generation {1} was trimmed")
+    @CsvSource({"97, 1", "98, 2"})
+    void aFollowerEndsIfRetentionRemovedRecordsThatItHadNotRead(final long positionRead, final long generation) {
+        followUntilTrimmed(positionRead);
+        gateway.script.add(List.of(begun(JOURNAL, 2), progress(98, 100, generation), record(10)));
+        assertEquals(
+                Verdict.TRIMMED,
+                assertThrows(RefusedException.class, this::readOn).verdict());
+        assertEquals(List.of("record 1"), told);
+    }
+
+    @ParameterizedTest(name = "the restored journal ends at {0}")
+    @ValueSource(longs = {5, 9, 50})
+    void aFollowerReportsARestoreThatRepeatsTheGeneration(final long positionEnd) {
+        replay = client.replay(ReplayRange.of("orders").following());
+        gateway.script.add(List.of(begun(JOURNAL, 1), record(1)));
+        gateway.script.add(List.of(begun(JOURNAL, 1), progress(positionEnd, positionEnd, 0)));
+        assertThrows(AcknowledgedWritesLostException.class, this::readOn);
+    }
+
+    @Test
+    void aFollowerKeepsTheStartThatTheGatewayChose() {
+        replay = client.replay(ReplayRange.of("orders").followingFromLast());
+        gateway.script.add(List.of(begun(JOURNAL, 1), progress(25, 25, 0)));
+        gateway.script.add(List.of(begun(JOURNAL, 2), progress(0, 40, 0), record(1), record(2), record(3), record(4)));
+        readUntil(2);
+        assertEquals(List.of("record 3", "record 4"), told);
+    }
+
+    @Test
+    void aFollowerDoesWithoutProgressReportsAtAnOlderGateway() {
+        replay = client.replay(ReplayRange.of("orders").followingFromLast());
+        gateway.script.add(List.of(ended(Verdict.MALFORMED)));
+        gateway.script.add(List.of(begun(JOURNAL, 1), record(1)));
+        readUntil(1);
+        assertEquals(List.of(Long.MAX_VALUE, 0L), gateway.asked);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReplayBegunEncoder;
 import io.fencegate.codecs.wire.ReplayDecoder;
 import io.fencegate.codecs.wire.ReplayEndedEncoder;
+import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
@@ -86,6 +87,16 @@ final class ScriptedReplays implements AutoCloseable {
         return bytes(buffer, record.encodedLength());
     }
 
+    static byte[] progress(final long position, final long positionEnd, final long generationTrimmed) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final ReplayProgressEncoder progress = new ReplayProgressEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .position(position)
+                .positionEnd(positionEnd)
+                .generationTrimmed(generationTrimmed);
+        return bytes(buffer, progress.encodedLength());
+    }
+
     static byte[] ended(final Verdict verdict) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
         final ReplayEndedEncoder ended = new ReplayEndedEncoder()
@@ -116,7 +127,7 @@ final class ScriptedReplays implements AutoCloseable {
                     (buffer, offset, length, ignored) -> {
                         replay.wrapAndApplyHeader(buffer, offset, header);
                         asked.add(replay.position());
-                        followed.add(replay.following() == 1);
+                        followed.add(replay.following() != 0);
                         toSend = new ArrayDeque<>(script.remove());
                     },
                     1);

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "  one",
             "  two",
             "",
-            "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (never written)"
+            "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (deleted or never written)"
                     + " or TRIMMED (removed by retention); 2 invalid usage; 3 gateway unreachable."
         })
 public final class ReadCommand extends CallCommand {
@@ -64,8 +64,8 @@ public final class ReadCommand extends CallCommand {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Keep printing new records until Ctrl-C. Starts with the last record unless --all or"
-                    + " --from is given.")
+            description = "Keep printing new records until Ctrl-C. Unless --all or --from is given, starts with the"
+                    + " last record, or with the next one if the resource is deleted.")
     private boolean follow;
 
     @Option(names = "--raw", description = "Print payloads without a trailing newline.")
@@ -173,7 +173,7 @@ public final class ReadCommand extends CallCommand {
             return range.fromPosition(client.read(name).position());
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
-                return range;
+                return range.followingFromLast();
             }
             throw refused;
         }

@@ -16,6 +16,7 @@ import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.client.session.leader.SilenceTimer;
 import io.fencegate.client.session.writer.GatewayIdentity;
+import io.fencegate.codecs.ReplayModes;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,7 +26,8 @@ import org.agrona.LangUtil;
 
 /**
  * Streams a resource's records in order, each once. After a lost connection it resumes after the last delivered record.
- * With a replicated gateway it reads from the leader, and resumes in the same way at the next one.
+ * With a replicated gateway it reads from the leader, and resumes in the same way at the next one. A deletion is a record
+ * like any other, and does not end the replay.
  *
  * <p>Not thread-safe: use it on its client's thread.
  */
@@ -55,6 +57,7 @@ public final class RecordReplay implements AutoCloseable {
     private final ReplayedRecord last = new ReplayedRecord();
     private final Place place;
     private final ReplayRange range;
+    private final FollowerCursor cursor;
     private final Backoff backoff;
     private final RetryTimer beginRetry;
     private final SilenceTimer silence = new SilenceTimer();
@@ -62,6 +65,12 @@ public final class RecordReplay implements AutoCloseable {
     /** Null for a single gateway. */
     private final LeaderFinder finder;
 
+    private short followingMode = ReplayModes.FOLLOWING_WITH_PROGRESS;
+
+    /** Where the retained history begins, while the replay resumes there because its own start is trimmed; else 0. */
+    private long retainedFrom;
+
+    private long positionAsked;
     private long fragments;
     private ReplaySession session;
     private GatewayIdentity known;
@@ -89,6 +98,7 @@ public final class RecordReplay implements AutoCloseable {
     public RecordReplay(final Place place, final ReplayRange range) {
         this.place = place;
         this.range = range;
+        cursor = new FollowerCursor(range);
         backoff = place.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         beginRetry = place.times().newRetryTimer();
         finder = place.gateway().members().isEmpty()
@@ -169,9 +179,13 @@ public final class RecordReplay implements AutoCloseable {
         return isDone;
     }
 
-    /** {@return whether the gateway has accepted the request and is still connected} */
+    /** {@return whether the gateway has accepted the request, has fixed its start, and is still connected} */
     public boolean isBegun() {
-        return isBegun;
+        return isBegun && (positionAsked != ReplayModes.POSITION_LAST || !range.isFollowing() || hasStarted());
+    }
+
+    private boolean hasStarted() {
+        return cursor.isSet() || last.position() > 0;
     }
 
     private int work(final ReplayListener handler, final int limit) {
@@ -275,8 +289,10 @@ public final class RecordReplay implements AutoCloseable {
             if (aeron == null) {
                 return 0;
             }
-            isResuming = last.position() > 0 && !isLastTrimmed;
-            session = new ReplaySession(aeron, gateway, place.clientId(), rest(), answers);
+            isResuming = last.position() > 0 && !isLastTrimmed && retainedFrom == 0;
+            final ReplayRange rest = rest();
+            positionAsked = rest.position();
+            session = new ReplaySession(aeron, gateway, place.clientId(), rest, followingMode, answers);
             silence.reset();
             beginRetry.next(nowNs);
         } catch (final AeronException unreachable) {
@@ -287,13 +303,24 @@ public final class RecordReplay implements AutoCloseable {
     }
 
     private ReplayRange rest() {
+        if (retainedFrom > 0) {
+            return range.withPosition(retainedFrom);
+        }
         if (last.position() == 0) {
-            return range;
+            return restBeforeFirstRecord();
         }
         final ReplayRange rest = isLastTrimmed
                 ? range.fromWrite(last.token(), last.sequence() + 1)
                 : range.fromPosition(last.position());
         return isCatchingUp ? rest.upToNow() : rest;
+    }
+
+    private ReplayRange restBeforeFirstRecord() {
+        if (cursor.isSet() && (range.position() == 0 || range.startsAtLast())) {
+            // Unlike position 0, this makes the gateway report what retention has removed meanwhile.
+            return range.withPosition(1);
+        }
+        return range.startsAtLast() && followingMode == ReplayModes.FOLLOWING ? range.withPosition(0) : range;
     }
 
     private void drop(final long nowNs) {
@@ -305,6 +332,10 @@ public final class RecordReplay implements AutoCloseable {
         }
         if (isDone || end != null) {
             CloseHelper.close(finder);
+        }
+        if (retainedFrom == positionAsked) {
+            // That attempt has failed, and the next gateway may have another history.
+            retainedFrom = 0;
         }
         isBegun = false;
         backoff.onFailure(nowNs);
@@ -353,6 +384,13 @@ public final class RecordReplay implements AutoCloseable {
 
         @Override
         public void onRecord(final ReplayedRecord record, final int crc) {
+            if (retainedFrom > 0) {
+                end = refusal(Verdict.TRIMMED, retainedFrom);
+                return;
+            }
+            if (last.position() == 0 && cursor.isBeforeStart(record)) {
+                return;
+            }
             if (isResuming) {
                 isResuming = false;
                 generationTold = known.generation();
@@ -375,6 +413,32 @@ public final class RecordReplay implements AutoCloseable {
             received = record;
         }
 
+        @Override
+        public void onProgress(final long position, final long positionEnd, final long generationTrimmed) {
+            if (!isBegun) {
+                giveUp("unexpected=ReplayProgress");
+            } else if (isResuming) {
+                if (position >= last.position() || positionEnd < last.position()) {
+                    end = lost(0);
+                }
+            } else if (retainedFrom > 0 && !cursor.knows(generationTrimmed)) {
+                end = refusal(Verdict.TRIMMED, retainedFrom);
+            } else {
+                retainedFrom = 0;
+                cursor.advance(known.generation(), position, positionEnd);
+            }
+        }
+
+        private RefusedException refusal(final Verdict verdict, final long positionFirst) {
+            return new RefusedException(
+                    verdict, range.resource(), 0, positionFirst == 0 ? "" : "positionFirst=" + positionFirst);
+        }
+
+        /** Whether retention has removed only what this follower has read. */
+        private boolean mayResumeAt(final long positionFirst) {
+            return positionFirst > Math.max(positionAsked, last.position()) && cursor.reaches(positionFirst);
+        }
+
         private AcknowledgedWritesLostException lost(final long sequenceFound) {
             return new AcknowledgedWritesLostException(range.resource(), last.token(), last.sequence(), sequenceFound);
         }
@@ -390,6 +454,16 @@ public final class RecordReplay implements AutoCloseable {
                 session.lose("ended=catchingUp");
             } else if (verdict == Verdict.FOUND) {
                 isDone = true;
+            } else if (verdict == Verdict.MALFORMED && range.isFollowing() && followingMode != ReplayModes.FOLLOWING) {
+                // A gateway of an earlier release sends no progress reports.
+                followingMode = ReplayModes.FOLLOWING;
+                session.lose("refused=replay verdict=" + verdict);
+            } else if (verdict == Verdict.TRIMMED
+                    && followingMode != ReplayModes.FOLLOWING
+                    && mayResumeAt(positionFirst)) {
+                retainedFrom = positionFirst;
+                isCatchingUp = false;
+                session.lose("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.TRIMMED && isResuming && known.generation() == generationTold) {
                 // It may be the last record that was told, and the next one is there.
                 // Of a gateway that was started since, nobody could tell: there may have been a cut.
@@ -400,8 +474,7 @@ public final class RecordReplay implements AutoCloseable {
             } else if (isPassing && (last.position() > 0 || connectionsServed > 0)) {
                 giveUp("refused=replay verdict=" + verdict);
             } else {
-                end = new RefusedException(
-                        verdict, range.resource(), 0, positionFirst == 0 ? "" : "positionFirst=" + positionFirst);
+                end = refusal(verdict, positionFirst);
             }
         }
 

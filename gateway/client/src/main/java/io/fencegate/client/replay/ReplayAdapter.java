@@ -6,6 +6,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
 import io.fencegate.codecs.wire.ReplayBegunDecoder;
 import io.fencegate.codecs.wire.ReplayEndedDecoder;
+import io.fencegate.codecs.wire.ReplayProgressDecoder;
 import io.fencegate.codecs.wire.ReplayedRecordDecoder;
 import io.fencegate.codecs.wire.RequestRefusedDecoder;
 import io.fencegate.core.grant.Verdict;
@@ -21,6 +22,7 @@ final class ReplayAdapter implements FragmentHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReplayBegunDecoder begun = new ReplayBegunDecoder();
     private final ReplayedRecordDecoder replayed = new ReplayedRecordDecoder();
+    private final ReplayProgressDecoder progress = new ReplayProgressDecoder();
     private final ReplayEndedDecoder ended = new ReplayEndedDecoder();
     private final ReplayedRecord record = new ReplayedRecord();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
@@ -56,6 +58,8 @@ final class ReplayAdapter implements FragmentHandler {
                 return onRecord(buffer, body, bodyLength);
             case ReplayBegunDecoder.TEMPLATE_ID:
                 return onBegun(buffer, body);
+            case ReplayProgressDecoder.TEMPLATE_ID:
+                return onProgress(buffer, body);
             case ReplayEndedDecoder.TEMPLATE_ID:
                 return onEnded(buffer, body);
             case RequestRefusedDecoder.TEMPLATE_ID:
@@ -87,6 +91,15 @@ final class ReplayAdapter implements FragmentHandler {
         }
         begun.wrap(buffer, body, header.blockLength(), header.version());
         answers.onBegun(begun.journalId(), begun.generation());
+        return true;
+    }
+
+    private boolean onProgress(final DirectBuffer buffer, final int body) {
+        if (header.blockLength() < ReplayProgressDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        progress.wrap(buffer, body, header.blockLength(), header.version());
+        answers.onProgress(progress.position(), progress.positionEnd(), progress.generationTrimmed());
         return true;
     }
 

@@ -10,6 +10,9 @@ interface ReplayAnswers {
     /** The next record; its payload is in the view. */
     void onRecord(ReplayedRecord record, int payloadCrc);
 
+    /** Every requested record up to a position was sent. The other values are those of {@code ReplayProgress}. */
+    void onProgress(long position, long positionEnd, long generationTrimmed);
+
     /** There is nothing more: all was sent if the verdict is FOUND, else this rule refused. */
     void onEnded(Verdict verdict, long positionFirst);
 

@@ -1,5 +1,6 @@
 package io.fencegate.client.replay;
 
+import io.fencegate.codecs.ReplayModes;
 import io.fencegate.core.grant.ResourceName;
 
 /**
@@ -77,6 +78,26 @@ public record ReplayRange(String resource, long position, long token, long seque
      */
     public ReplayRange following() {
         return new ReplayRange(resource, position, token, sequence, true);
+    }
+
+    /**
+     * Follows from the resource's current value: the record that a read would return, and every later one. If the resource
+     * is deleted or was never written, it starts with the next record. A gateway of an earlier release starts at the oldest
+     * retained record instead.
+     *
+     * @return a following range with that start
+     */
+    public ReplayRange followingFromLast() {
+        return fromPosition(ReplayModes.POSITION_LAST).following();
+    }
+
+    boolean startsAtLast() {
+        return isFollowing && position == ReplayModes.POSITION_LAST;
+    }
+
+    /** Moves the position, and keeps the first write. */
+    ReplayRange withPosition(final long first) {
+        return new ReplayRange(resource, first, token, sequence, isFollowing);
     }
 
     /** Ends with what is written now. */

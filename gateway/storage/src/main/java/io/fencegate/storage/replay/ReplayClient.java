@@ -3,6 +3,7 @@ package io.fencegate.storage.replay;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.fencegate.codecs.ReplayModes;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Verdict;
@@ -56,6 +57,13 @@ final class ReplayClient implements AutoCloseable {
     private final ReplayPublisher publisher;
     private ReplayState state = ReplayState.REQUEST_AWAITED;
     private JournalReader reader;
+
+    /** Null unless the client asked for progress reports. */
+    private ProgressReporter progress;
+
+    /** How a replay that does not follow ends once it has read everything. */
+    private Verdict verdictAtEnd;
+
     private long readPosition;
     private long positionLeast;
     private long positionEnd;
@@ -105,7 +113,7 @@ final class ReplayClient implements AutoCloseable {
             letGoOfRemoved(nowNs);
             return work + go(nowNs);
         } catch (final JournalTrimmedException removed) {
-            end(Verdict.TRIMMED, removed.positionFirst());
+            onTrimmed(removed.positionFirst());
         } catch (final JournalCorruptException damaged) {
             source.tell(damaged);
             end(Verdict.CORRUPT_PAYLOAD, 0);
@@ -114,6 +122,15 @@ final class ReplayClient implements AutoCloseable {
             end(Verdict.OVERLOADED, 0);
         }
         return 1;
+    }
+
+    /** A reader may begin before the requested position, to learn names. Losing that part loses no requested record. */
+    private void onTrimmed(final long historyBegin) {
+        if (state == ReplayState.READING && historyBegin <= positionLeast && reader.position() < positionLeast) {
+            state = ReplayState.RESOURCE_SOUGHT;
+        } else {
+            end(Verdict.TRIMMED, historyBegin);
+        }
     }
 
     /** However slowly a client reads, the disk gets back what retention has removed. */
@@ -206,25 +223,38 @@ final class ReplayClient implements AutoCloseable {
     }
 
     private void onResource(final RecordRef last, final long nowNs) {
-        // A name without a record may have had some, before it was deleted and reclaimed: a follower must not miss
-        // those.
-        if (last.position() == 0 && !(request.isFollowing() && inquiry.hasReclaims())) {
-            if (request.isFollowing()) {
-                positionLeast = Math.max(positionLeast, inquiry.position() + 1);
-            } else {
-                end(inquiry.handle() == FenceTable.NO_HANDLE ? Verdict.UNKNOWN_RESOURCE : Verdict.NO_RECORD, 0);
-            }
-            return;
+        final Verdict absence = inquiry.handle() == FenceTable.NO_HANDLE ? Verdict.UNKNOWN_RESOURCE : Verdict.NO_RECORD;
+        // Only a durable deletion is reclaimed, so the name has no record after this position.
+        final long positionKnown = Math.max(last.position(), Math.min(inquiry.position(), source.durablePosition()));
+        if (request.wantsProgress() && positionLeast == ReplayModes.POSITION_LAST) {
+            positionLeast = last.position() == 0 || last.isDeletion() ? positionKnown + 1 : last.position();
         }
-        positionEnd = request.isFollowing() ? Long.MAX_VALUE : last.position();
+        // After reclaims, a name without a record may have had some, which only the journal can show.
+        if (last.position() == 0 && !inquiry.hasReclaims()) {
+            if (!request.isFollowing()) {
+                end(absence, 0);
+                return;
+            }
+            positionLeast = Math.max(positionLeast, positionKnown + 1);
+            if (!request.wantsProgress()) {
+                return;
+            }
+        }
+        final long positionLast = last.position() == 0 ? positionKnown : last.position();
+        positionEnd = request.isFollowing() ? Long.MAX_VALUE : positionLast;
         open(positionLeast, nowNs);
         final long historyBegin = reader.positionFirst();
+        final boolean isDeletionTrimmed = last.isDeletion() && last.position() < historyBegin;
+        final boolean isFromOldest = positionLeast == 0 && !request.hasFirst();
+        verdictAtEnd = last.position() == 0 || isDeletionTrimmed && isFromOldest ? absence : Verdict.FOUND;
         if (last.position() < historyBegin && last.position() > 0 && !last.isDeletion()) {
             beginWithLast(last, nowNs);
         } else if (positionLeast > 0 && positionLeast < historyBegin) {
             end(Verdict.TRIMMED, historyBegin);
         } else {
-            isGapPossible = positionLeast == 0 && request.hasFirst() && historyBegin > 1;
+            final boolean isAfterLast =
+                    last.position() > 0 && !request.isWanted(inquiry.lastToken(), inquiry.lastSequence());
+            isGapPossible = positionLeast == 0 && request.hasFirst() && historyBegin > 1 && !isAfterLast;
             state = ReplayState.READING;
         }
     }
@@ -267,13 +297,17 @@ final class ReplayClient implements AutoCloseable {
                 inquiry.hasReclaims() ? FenceTable.NO_HANDLE : inquiry.handle(),
                 position,
                 nowNs);
+        progress =
+                request.wantsProgress() ? new ProgressReporter(publisher, position, source.generationTrimmed()) : null;
     }
 
     private int read(final long nowNs) {
         int count = 0;
         while (count < RECORDS_PER_TURN && state == ReplayState.READING && isFlushed(nowNs)) {
             if (reader.position() >= positionEnd) {
-                end(Verdict.FOUND, 0);
+                end(isGapPossible ? Verdict.TRIMMED : verdictAtEnd, isGapPossible ? reader.positionFirst() : 0);
+            } else if (reportsProgress(nowNs)) {
+                return count + 1;
             } else if (reader.position() >= source.durablePosition()) {
                 isMissing = false;
                 break;
@@ -287,6 +321,12 @@ final class ReplayClient implements AutoCloseable {
         return count;
     }
 
+    private boolean reportsProgress(final long nowNs) {
+        return progress != null
+                && !isGapPossible
+                && progress.report(reader.position(), source.durablePosition(), nowNs);
+    }
+
     /** Nothing was read, though something is there: either it comes in a moment, or never. */
     private void missed(final long nowNs) {
         if (!isMissing) {
@@ -298,6 +338,7 @@ final class ReplayClient implements AutoCloseable {
     }
 
     private void onRecord(final RecordView record) {
+        verdictAtEnd = Verdict.FOUND;
         if (!request.isWanted(record.token(), record.sequence())) {
             isGapPossible = false;
         } else if (isGapPossible && !request.isFirst(record.token(), record.sequence())) {

@@ -5,6 +5,7 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.ReplayBegunEncoder;
 import io.fencegate.codecs.wire.ReplayEndedEncoder;
+import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
@@ -21,6 +22,7 @@ final class ReplayPublisher {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ReplayBegunEncoder begun = new ReplayBegunEncoder();
     private final ReplayedRecordEncoder replayed = new ReplayedRecordEncoder();
+    private final ReplayProgressEncoder progress = new ReplayProgressEncoder();
     private final ReplayEndedEncoder ended = new ReplayEndedEncoder();
     private final AnswerKeeper keeper;
     private final UnsafeBuffer message;
@@ -51,6 +53,14 @@ final class ReplayPublisher {
                 .payloadCrc(Integer.toUnsignedLong(record.payloadCrc()))
                 .putPayload(payload, 0, payload.capacity());
         keeper.put(replayed.encodedLength());
+    }
+
+    void putProgress(final long position, final long positionEnd, final long generationTrimmed) {
+        progress.wrapAndApplyHeader(message, 0, header)
+                .position(position)
+                .positionEnd(positionEnd)
+                .generationTrimmed(generationTrimmed);
+        keeper.put(progress.encodedLength());
     }
 
     void putEnded(final Verdict verdict, final long positionFirst) {

@@ -1,5 +1,6 @@
 package io.fencegate.storage.replay;
 
+import io.fencegate.codecs.ReplayModes;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
@@ -23,7 +24,7 @@ final class ReplayRequest {
     private long position;
     private long token;
     private long sequence;
-    private boolean isFollowing;
+    private short mode;
 
     /** Takes a request in; false if the message is none. */
     boolean decode(final DirectBuffer buffer, final int offset, final int length) {
@@ -49,9 +50,12 @@ final class ReplayRequest {
         position = replay.position();
         token = replay.token();
         sequence = replay.sequence();
-        isFollowing = replay.following() == 1;
+        mode = replay.following();
         final boolean isBegin = token == 0 && sequence == 0 || token > 0 && sequence > 0;
-        if (position < 0 || !isBegin || replay.following() > 1 || replay.resourceLength() != nameLength) {
+        if (position < 0
+                || !isBegin
+                || mode > ReplayModes.FOLLOWING_WITH_PROGRESS
+                || replay.resourceLength() != nameLength) {
             return false;
         }
         name.putBytes(0, buffer, offset + nameOffset, nameLength);
@@ -91,6 +95,10 @@ final class ReplayRequest {
     }
 
     boolean isFollowing() {
-        return isFollowing;
+        return mode != ReplayModes.UP_TO_NOW;
+    }
+
+    boolean wantsProgress() {
+        return mode == ReplayModes.FOLLOWING_WITH_PROGRESS;
     }
 }

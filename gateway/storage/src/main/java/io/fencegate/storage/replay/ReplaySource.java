@@ -6,6 +6,8 @@ import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.Replay;
 import io.fencegate.journal.StoredRecords;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.fencelog.TrimmedHistory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.durability.Durability;
@@ -136,6 +138,13 @@ public final class ReplaySource implements AutoCloseable {
                 .kinds(RecordView.Kind.WRITE_ACCEPTED)
                 .positions(position, Long.MAX_VALUE)
                 .open();
+    }
+
+    /** The generation of the last record that retention has removed, or 0. */
+    long generationTrimmed() {
+        try (TrimmedHistory history = TrimmedHistory.open(new JournalDirectory(directory))) {
+            return history.checkpoint().generation();
+        }
     }
 
     /** Says why a record cannot be told, once for all who ask for it; of very many the error log alone tells. */
