@@ -8,6 +8,7 @@ import io.fencegate.app.cli.NativeDirectory;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.exec.UserCommand;
+import io.fencegate.client.FencePin;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencedException;
@@ -85,6 +86,9 @@ public final class LockCommand extends LeasingCommand {
     private Duration graceTime;
     private UserCommand program;
 
+    /** Null without a gateway. */
+    private FencePin pin;
+
     /**
      * The command.
      *
@@ -117,6 +121,10 @@ public final class LockCommand extends LeasingCommand {
         try (ProcessTree tree = new ProcessTree()) {
             final KeptLease kept = keepOpened(client, lease, signals);
             progress().close();
+            if (hasGateway()) {
+                pin = new FencePin(client, kept.keeper().lease().grant());
+                pin.poll();
+            }
             awaitConfirmation(client, kept, signals);
             return run(client, kept, signals, tree);
         }
@@ -166,8 +174,8 @@ public final class LockCommand extends LeasingCommand {
             }
         }
         final FencegateException refusal = writer.stopCause();
-        // A closed fence without a record could be reclaimed before CMD writes.
-        // An open writer would take it back from CMD after a reconnect.
+        // An open writer would take the resource back from CMD after a reconnect.
+        // A closed one's fence could be reclaimed before it is pinned.
         writer.abandon();
         return refusal;
     }
@@ -265,11 +273,13 @@ public final class LockCommand extends LeasingCommand {
     }
 
     /** Returns whether CMD ended while the lease was confirmed. */
-    private static boolean renewUntilExit(
-            final FencegateClient client, final KeptLease kept, final GuardedProcess process) {
+    private boolean renewUntilExit(final FencegateClient client, final KeptLease kept, final GuardedProcess process) {
         while (!kept.isLost() && !kept.isUnconfirmed()) {
             while (client.poll() > 0) {
                 Thread.onSpinWait();
+            }
+            if (pin != null) {
+                pin.poll();
             }
             process.allowUntil(kept.deadlineNs());
             if (process.await()) {

@@ -210,6 +210,16 @@ public final class GatewaySession implements AutoCloseable {
         return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 
+    /**
+     * Asks the gateway not to reclaim a fence while this session lasts.
+     *
+     * @param token of the fence
+     * @return false if nothing was sent
+     */
+    public boolean offerPin(final long token) {
+        return hasRoom() && onOffered(publisher.pin(token));
+    }
+
     /** Sends a read. @param resource to read @return false if nothing was sent */
     public boolean offerRead(final String resource) {
         return hasRoom() && onReadOffered(publisher.read(correlationId + 1, resource));
@@ -490,8 +500,8 @@ public final class GatewaySession implements AutoCloseable {
                 isCloseKnown = false;
                 return;
             }
-            if (templateId == IdentifyEncoder.TEMPLATE_ID) {
-                // The first release does not know Identify, which is not counted as pending.
+            if (templateId == IdentifyEncoder.TEMPLATE_ID || templateId == WireTemplates.PIN) {
+                // Earlier releases do not know these, which are not counted as pending.
                 return;
             }
             if (state == GatewaySessionState.ACTIVE) {

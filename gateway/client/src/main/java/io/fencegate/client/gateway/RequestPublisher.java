@@ -14,6 +14,7 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenEncoder;
 import io.fencegate.codecs.wire.PayloadEncodingEncoder;
 import io.fencegate.codecs.wire.PendingWriteEncoder;
+import io.fencegate.codecs.wire.PinEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.Grant;
@@ -43,6 +44,7 @@ final class RequestPublisher {
     private final WriteEncoder write = new WriteEncoder();
     private final ReadEncoder read = new ReadEncoder();
     private final CloseEncoder close = new CloseEncoder();
+    private final PinEncoder pin = new PinEncoder();
     private final BufferClaim claim = new BufferClaim();
     private final PendingWriteEncoder pendingWrite = new PendingWriteEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
@@ -95,6 +97,11 @@ final class RequestPublisher {
     long close(final int handle, final long token) {
         close.wrapAndApplyHeader(buffer, 0, header).token(token).handle(handle);
         return offer(close.encodedLength());
+    }
+
+    long pin(final long token) {
+        pin.wrapAndApplyHeader(buffer, 0, header).token(token);
+        return offer(pin.encodedLength());
     }
 
     long read(final long correlationId, final String resource) {

@@ -5,7 +5,7 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.storage.session.Sessions;
 
 /**
- * Chooses the fences that make room in a full table. A fence is idle if it has no record and no session uses it. The
+ * Chooses the fences that make room in a full table. A fence is idle if it has no record and no session uses or pins it. The
  * lowest tokens go first, so that grants which are yet to be opened stay above {@link FenceTable#reclaimedToken()} for as
  * long as possible.
  *
@@ -98,7 +98,10 @@ final class Reclaimer {
     }
 
     private boolean isIdle(final int handle) {
-        return !fences.hasRecord(handle) && !fences.isVacant(handle) && !sessions.isThere(fences.user(handle));
+        return !fences.hasRecord(handle)
+                && !fences.isVacant(handle)
+                && !sessions.isThere(fences.user(handle))
+                && !sessions.isPinned(fences.token(handle));
     }
 
     /** It was in use when newer fences were reclaimed, so its holder may be long-lived and about to reconnect. */

@@ -63,6 +63,16 @@ public interface RequestHandler {
     }
 
     /**
+     * A holder keeps its fence from being reclaimed. This adds no response; by default it is refused as malformed.
+     *
+     * @param session that sent it
+     * @param token of the fence
+     */
+    default void onPin(final Session session, final long token) {
+        onMalformed(session, 0, WireTemplates.PIN);
+    }
+
+    /**
      * Somebody reads the last record of a resource.
      *
      * @param session that sent it

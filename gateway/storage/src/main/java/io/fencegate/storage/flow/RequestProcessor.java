@@ -141,6 +141,13 @@ final class RequestProcessor implements RequestHandler {
     }
 
     @Override
+    public void onPin(final Session session, final long token) {
+        if (!refusesBeforeHello(session, WireTemplates.PIN)) {
+            sessions.pin(session, token);
+        }
+    }
+
+    @Override
     public void onRead(final Session session, final long correlationId, final OpenRequest read) {
         if (refusesBeforeHello(session, WireTemplates.READ)) {
             return;

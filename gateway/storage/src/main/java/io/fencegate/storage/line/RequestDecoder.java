@@ -13,6 +13,7 @@ import io.fencegate.codecs.wire.NameEncodingDecoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
 import io.fencegate.codecs.wire.PendingWriteDecoder;
+import io.fencegate.codecs.wire.PinDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
@@ -40,6 +41,7 @@ final class RequestDecoder {
     private final HelloDecoder hello = new HelloDecoder();
     private final OpenDecoder open = new OpenDecoder();
     private final CloseDecoder close = new CloseDecoder();
+    private final PinDecoder pin = new PinDecoder();
     private final PendingWriteDecoder pending = new PendingWriteDecoder();
 
     private final ReadDecoder read = new ReadDecoder();
@@ -147,7 +149,9 @@ final class RequestDecoder {
             case CloseDecoder.TEMPLATE_ID:
                 onClose(session, buffer, body, bodyLength);
                 break;
-
+            case PinDecoder.TEMPLATE_ID:
+                onPin(session, buffer, body, bodyLength);
+                break;
             case PendingWriteDecoder.TEMPLATE_ID:
                 onPendingWrite(session, buffer, body, bodyLength);
                 break;
@@ -232,6 +236,15 @@ final class RequestDecoder {
         }
         close.wrap(buffer, body, header.blockLength(), header.version());
         handler.onClose(session, close.handle(), close.token());
+    }
+
+    private void onPin(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
+        if (!isBlock(PinDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onMalformed(session, 0, PinDecoder.TEMPLATE_ID);
+            return;
+        }
+        pin.wrap(buffer, body, header.blockLength(), header.version());
+        handler.onPin(session, pin.token());
     }
 
     private void onPendingWrite(

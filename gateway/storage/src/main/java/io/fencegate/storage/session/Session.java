@@ -22,6 +22,7 @@ public final class Session {
     private SessionEnd end;
     private long number = FenceTable.NO_SESSION;
     private long clientId;
+    private long pinnedToken;
     private int protocolVersion;
     private long helloAwaitedNs;
     private long heardNs;
@@ -221,6 +222,15 @@ public final class Session {
     /** {@return the write that waits for the next open; always the same object} */
     public PendingWrite pendingWrite() {
         return pendingWrite;
+    }
+
+    /** The token of the fence that this session has pinned, or 0. */
+    long pinnedToken() {
+        return pinnedToken;
+    }
+
+    void pin(final long token) {
+        pinnedToken = token;
     }
 
     /** The wire version agreed at the hello. @return 0 before it */

@@ -1,10 +1,12 @@
 package io.fencegate.storage.session;
 
+import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.LongHashSet;
 
 /** The sessions that were welcomed and have not ended. The line's thread; does not allocate. */
 public final class Sessions {
     private final LongHashSet numbers;
+    private final Long2LongCounterMap pinsByToken;
     private final int sessionsMax;
     private long ended;
 
@@ -17,6 +19,7 @@ public final class Sessions {
         this.sessionsMax = sessionsMax;
         // So much room that it never grows.
         numbers = new LongHashSet(2 * sessionsMax);
+        pinsByToken = new Long2LongCounterMap(4 * sessionsMax, 0.5f, 0);
     }
 
     /** Whether another session may be welcomed. @return false if as many are as may */
@@ -42,7 +45,35 @@ public final class Sessions {
      * @param session of a client that has left
      */
     public void remove(final Session session) {
-        ended += numbers.remove(session.number()) ? 1 : 0;
+        if (numbers.remove(session.number())) {
+            ended++;
+            if (session.pinnedToken() != 0) {
+                pinsByToken.decrementAndGet(session.pinnedToken());
+            }
+        }
+    }
+
+    /**
+     * Keeps a fence from being reclaimed until a session ends. Only a session's first pin counts.
+     *
+     * @param session that was welcomed
+     * @param token of the fence, which need not be raised yet
+     */
+    public void pin(final Session session, final long token) {
+        if (token > 0 && session.pinnedToken() == 0) {
+            session.pin(token);
+            pinsByToken.incrementAndGet(token);
+        }
+    }
+
+    /**
+     * Checks whether any session has pinned a fence.
+     *
+     * @param token of the fence
+     * @return true if it must not be reclaimed
+     */
+    public boolean isPinned(final long token) {
+        return pinsByToken.get(token) > 0;
     }
 
     /**
