@@ -8,6 +8,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.AccessRules;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Right;
+import io.fencegate.core.grant.ResourceName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +104,10 @@ public final class AccessCommand extends CallCommand {
             terminal().print(String.format(ROW, "PRINCIPAL", "PREFIX", "RIGHTS"));
         }
         for (final AccessRule known : rules.rules()) {
-            print(json(known), String.format(ROW, known.principal(), known.prefix(), labels(known.rights())));
+            print(
+                    json(known),
+                    String.format(
+                            ROW, known.principal(), ResourceName.printable(known.prefix()), labels(known.rights())));
         }
         if (rules.rules().isEmpty()) {
             terminal().say("no access rules are set: every client has all rights");

@@ -179,7 +179,7 @@ public abstract class CallCommand implements Callable<Integer> {
         if (output.json()) {
             terminal.print(json.toString());
         } else if (text != null) {
-            terminal.print(text);
+            terminal.print(ResourceName.printable(text));
         }
     }
 
@@ -208,17 +208,14 @@ public abstract class CallCommand implements Callable<Integer> {
     }
 
     /**
-     * Checks the name of a resource.
+     * Checks the name of a resource, and warns if it is not in NFC.
      *
      * @param name as given
      * @return the name
      * @throws CommandException USAGE if it is none
      */
-    protected static String requireName(final String name) {
-        if (!ResourceName.isValid(name)) {
-            throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
-        }
-        return name;
+    protected final String requireName(final String name) {
+        return NameArgument.check(name, terminal);
     }
 
     /**

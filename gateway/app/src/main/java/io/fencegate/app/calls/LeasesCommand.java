@@ -8,6 +8,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.HolderText;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.grant.ResourceName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -66,7 +67,7 @@ public final class LeasesCommand extends CallCommand {
                     Shapes.putIdentity(json, identity),
                     String.format(
                             ROW,
-                            lease.resource(),
+                            ResourceName.printable(lease.resource()),
                             Shapes.clientId(lease.holder()),
                             Shapes.token(lease.token()),
                             lease.remainingMs() + " ms",

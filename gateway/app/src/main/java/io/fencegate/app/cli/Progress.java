@@ -1,5 +1,6 @@
 package io.fencegate.app.cli;
 
+import io.fencegate.core.grant.ResourceName;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -54,7 +55,7 @@ public final class Progress implements AutoCloseable {
      */
     public void now(final String next) {
         synchronized (lock) {
-            what = next;
+            what = ResourceName.printable(next);
         }
     }
 

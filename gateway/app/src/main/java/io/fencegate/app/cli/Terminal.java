@@ -1,5 +1,6 @@
 package io.fencegate.app.cli;
 
+import io.fencegate.core.grant.ResourceName;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -108,7 +109,7 @@ public record Terminal(
      * @param message a sentence
      */
     public void complain(final String message) {
-        err.println(screen.err(Paint.RED, "fencegate:") + " " + message);
+        err.println(screen.err(Paint.RED, "fencegate:") + " " + ResourceName.printable(message));
         err.flush();
     }
 

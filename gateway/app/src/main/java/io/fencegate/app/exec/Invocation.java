@@ -15,11 +15,24 @@ import java.util.ListIterator;
  *
  * <p>Any thread.
  */
-final class Invocation {
+public final class Invocation {
     /** The launcher stores the caller's environment in Base64, in variables with this prefix and a number from 1. */
     private static final String SAVED_ENVIRONMENT = "FENCEGATE_CALLER_ENVIRONMENT_";
 
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
+
     private Invocation() {}
+
+    /**
+     * Checks whether the JVM could not decode an argument.
+     *
+     * @param word one of this process's arguments
+     * @return true if it stands for other bytes than those that were given
+     */
+    public static boolean hasReplacedBytes(final String word) {
+        return word.indexOf(REPLACEMENT_CHARACTER) >= 0
+                && !arguments(List.of(word)).get(0).equals(NativeString.of(word));
+    }
 
     /** Returns the bytes of some of this process's arguments, given in order. Other words are encoded by the locale. */
     static List<NativeString> arguments(final List<String> words) {

@@ -1,5 +1,6 @@
 package io.fencegate.app.timeline;
 
+import io.fencegate.core.grant.ResourceName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ final class Names {
         return numberOf(name, 2 * countMax);
     }
 
+    /** The names by number, as they are shown. */
     List<String> all() {
         return names;
     }
@@ -37,7 +39,7 @@ final class Names {
             return known == null ? OTHERS : known;
         }
         numbers.put(name, names.size());
-        names.add(name);
+        names.add(ResourceName.printable(name));
         return names.size() - 1;
     }
 }

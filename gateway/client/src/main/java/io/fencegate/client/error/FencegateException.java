@@ -1,5 +1,7 @@
 package io.fencegate.client.error;
 
+import io.fencegate.core.grant.ResourceName;
+
 /**
  * The unchecked base class of the client's failures. Messages are for people and may change; programs should use the
  * exception's type and accessors.
@@ -11,13 +13,13 @@ public abstract class FencegateException extends RuntimeException {
     private final String details;
 
     FencegateException(final String message, final Throwable cause) {
-        super(message, cause);
-        this.details = message;
+        super(ResourceName.printable(message), cause);
+        this.details = getMessage();
     }
 
     FencegateException(final Explanation explanation, final String details, final Throwable cause) {
-        super(explanation.message(details), cause);
-        this.details = details;
+        super(ResourceName.printable(explanation.message(details)), cause);
+        this.details = ResourceName.printable(details);
     }
 
     /**

@@ -1,0 +1,29 @@
+package io.fencegate.app.calls;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.exec.Invocation;
+import io.fencegate.core.grant.ResourceName;
+
+/** Checks a resource name that was given on the command line. */
+public final class NameArgument {
+    private NameArgument() {}
+
+    /**
+     * Checks a name, and warns if it is not in Unicode normalization form C.
+     *
+     * @param name as parsed
+     * @param terminal receives the warning
+     * @return the name
+     * @throws CommandException USAGE if the name is invalid
+     */
+    public static String check(final String name, final Terminal terminal) {
+        // With their invalid bytes replaced, different names would become the same resource.
+        if (!ResourceName.isValid(name) || Invocation.hasReplacedBytes(name)) {
+            throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
+        }
+        ResourceName.normalizationWarning(name).ifPresent(terminal::say);
+        return name;
+    }
+}
