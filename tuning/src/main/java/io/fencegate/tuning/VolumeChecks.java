@@ -12,6 +12,7 @@ final class VolumeChecks {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
     private static final Set<String> MEMORY_ONLY = Set.of("tmpfs", "ramfs", "overlay");
+    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
     private static final Set<String> NETWORK =
             Set.of("nfs", "nfs4", "cifs", "smb3", "smbfs", "9p", "ceph", "glusterfs", "fuse.sshfs", "fuse.glusterfs");
 
@@ -78,10 +79,20 @@ final class VolumeChecks {
         } else {
             health = fleeting || usable < 10 * least ? Health.WARN : Health.OK;
         }
+        final String found = "directory=" + directory + " type=" + type + " free=" + usable + " least=" + least;
+        if (health != Health.FAIL && COPY_ON_WRITE.contains(type)) {
+            return Finding.of(
+                    "journal",
+                    Health.WARN,
+                    found,
+                    "a copy-on-write file system can need new space to write to preallocated files, so a full disk may"
+                            + " stop the gateway; on btrfs the journal turns copy-on-write off, but a snapshot undoes that",
+                    "./fencegate up --dir DIRECTORY_ON_EXT4_OR_XFS");
+        }
         return Finding.of(
                 "journal",
                 health,
-                "directory=" + directory + " type=" + type + " free=" + usable + " least=" + least,
+                found,
                 "the journal needs a local, persistent file system for its locks, memory mapping and"
                         + " syncs; writes are refused when the disk is full",
                 network || fleeting

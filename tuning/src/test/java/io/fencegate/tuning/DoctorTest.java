@@ -175,6 +175,16 @@ class DoctorTest {
         assertEquals(Health.FAIL, laptop("journal").health());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"btrfs", "zfs", "bcachefs"})
+    void aCopyOnWriteFileSystemIsNamed(final String type) {
+        host.volume(JOURNAL, new HostFacts.Volume(type, 500L << 30, 400L << 30));
+        assertEquals(Health.WARN, laptop("journal").health());
+        assertTrue(laptop("journal").toString().contains("copy-on-write"));
+        host.volume(JOURNAL, new HostFacts.Volume(type, 500L << 30, 1L << 20));
+        assertEquals(Health.FAIL, laptop("journal").health());
+    }
+
     @Test
     void aJournalInMemoryForgetsFences() {
         host.volume(JOURNAL, new HostFacts.Volume("tmpfs", 500L << 30, 400L << 30));
