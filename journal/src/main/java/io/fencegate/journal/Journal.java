@@ -363,6 +363,17 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
+     * Estimates what a start would read after a checkpoint of this run, or of its start.
+     *
+     * @param checkpoint of this journal
+     * @return in bytes; any thread
+     */
+    public long lengthAfter(final Checkpoint checkpoint) {
+        return parts.segments()
+                .lengthAfter(checkpoint.generation() == generation() ? checkpoint.locator() : SegmentLocator.of(1, 0));
+    }
+
+    /**
      * What writes may still take before they need another segment than those that are there.
      *
      * @return in bytes; any thread

@@ -1,6 +1,7 @@
 package io.fencegate.journal.segment;
 
 import io.fencegate.journal.disk.Background;
+import io.fencegate.journal.queue.SegmentLocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
@@ -319,6 +320,18 @@ public final class Segments implements AutoCloseable {
     /** The segment that is being written. @return the line's thread appends to it */
     public Segment current() {
         return current;
+    }
+
+    /**
+     * Estimates the records after one of this generation, as if every earlier segment were full. Any thread.
+     *
+     * @param locator of that record
+     * @return in bytes
+     */
+    public long lengthAfter(final long locator) {
+        final Segment segment = current;
+        final long segments = segment.number() - SegmentLocator.segment(locator);
+        return Math.max(0, segments * length + segment.end() - SegmentLocator.offset(locator));
     }
 
     /** What writes may still take in the segments that are there. @return in bytes; any thread */

@@ -1,5 +1,6 @@
 package io.fencegate.storage.durability;
 
+import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalConfig;
@@ -37,6 +38,12 @@ public final class CheckpointAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(CheckpointAgent.class);
     private static final long INTERVAL_NS = 10_000_000_000L;
 
+    /** The bytes of records after which a checkpoint is due, however few the records and however recent the last one. */
+    private static final long BACKLOG_LENGTH_MAX = 256L << 20;
+
+    /** At this multiple of that backlog the agent stops resting, so that a fast writer does not outrun it. */
+    private static final int HURRY_FACTOR = 4;
+
     /** By which part of what is retained the journal may grow before a checkpoint lets older history go. */
     private static final int GROWTH_SHARE = 8;
 
@@ -49,6 +56,7 @@ public final class CheckpointAgent implements Agent {
     private final ErrorHandler errors;
     private final NanoClock clock;
     private final LastingTime time;
+    private final long backlogLengthMax;
     private Checkpoint last;
     private int segmentLast;
     private boolean isTrimming;
@@ -72,6 +80,17 @@ public final class CheckpointAgent implements Agent {
             final Runnable onMissed,
             final ErrorHandler errors,
             final NanoClock clock) {
+        this(journal, config, onMissed, errors, clock, BACKLOG_LENGTH_MAX);
+    }
+
+    CheckpointAgent(
+            final Journal journal,
+            final JournalConfig config,
+            final Runnable onMissed,
+            final ErrorHandler errors,
+            final NanoClock clock,
+            final long backlogLengthMax) {
+        this.backlogLengthMax = backlogLengthMax;
         this.journal = journal;
         this.config = config;
         this.onMissed = onMissed;
@@ -87,13 +106,13 @@ public final class CheckpointAgent implements Agent {
 
     @Override
     public void onStart() {
-        Background.enter(REST_US, () -> false);
+        Background.enter(REST_US, () -> journal.lengthAfter(last) >= HURRY_FACTOR * backlogLimit());
     }
 
     @Override
     public int doWork() {
         final long nowNs = clock.nanoTime();
-        if (nowNs - triedNs >= INTERVAL_NS && (last.isOverdue(journal.syncedPosition()) || isGrown(nowNs))) {
+        if (isCheckpointDue(nowNs)) {
             return writeCheckpoint(nowNs);
         }
         if (isTrimming) {
@@ -102,6 +121,21 @@ public final class CheckpointAgent implements Agent {
             return 1;
         }
         return 0;
+    }
+
+    private boolean isCheckpointDue(final long nowNs) {
+        final long synced = journal.syncedPosition();
+        final boolean isBacklogLong = synced > last.position() && journal.lengthAfter(last) >= backlogLimit();
+        if (nowNs - triedNs < INTERVAL_NS) {
+            // Back-to-back checkpoints would leave retention no time.
+            return isBacklogLong && !isMissed && !isTrimming;
+        }
+        return isBacklogLong || last.isOverdue(synced) || isGrown(nowNs);
+    }
+
+    /** A checkpoint of many resources is itself long, and is worth writing only for at least as many bytes of records. */
+    private long backlogLimit() {
+        return Math.max(backlogLengthMax, (long) last.resources() * JournalLimits.RESOURCE_LENGTH_MAX);
     }
 
     private int writeCheckpoint(final long nowNs) {
