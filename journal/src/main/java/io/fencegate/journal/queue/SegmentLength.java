@@ -41,9 +41,20 @@ public final class SegmentLength {
      */
     public long of(final Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            final long size = channel.size();
-            return isUsedToEnd(channel, size) ? size : lengthBefore(channel, size);
+            return of(channel);
         }
+    }
+
+    /**
+     * The same for an open file.
+     *
+     * @param channel of a segment's file
+     * @return in bytes, with the terminator, and at most the file's size
+     * @throws IOException if the file cannot be read
+     */
+    public long of(final FileChannel channel) throws IOException {
+        final long size = channel.size();
+        return isUsedToEnd(channel, size) ? size : lengthBefore(channel, size);
     }
 
     /**
