@@ -25,6 +25,7 @@ public final class JournalAppender {
     private final Segments segments;
     private final FenceLog fenceLog;
     private final long generation;
+    private final boolean isCopyOnWrite;
     private final UnsafeBuffer buffer =
             new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.RECORD_LENGTH_MAX, Long.BYTES));
 
@@ -41,6 +42,7 @@ public final class JournalAppender {
     JournalAppender(final JournalParts parts, final long generation, final long position, final int crc) {
         segments = parts.segments();
         fenceLog = parts.fenceLog();
+        isCopyOnWrite = segments.isCopyOnWrite();
         this.generation = generation;
         this.position = position;
         this.crc = crc;
@@ -89,6 +91,11 @@ public final class JournalAppender {
             final int length) {
         RecordEncoder.checkLength("payload", length, WireLimits.PAYLOAD_LENGTH_MAX);
         final int recordLength = JournalLimits.ACCEPTED_FIXED_LENGTH + length;
+        if (isCopyOnWrite) {
+            // Encoding in place makes stores that span two pages.
+            next().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
+            return append(recordLength, false);
+        }
         final Segment segment = claim(recordLength, false);
         next().wrap(segment.mapped(), segment.recordOffset())
                 .encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
@@ -176,7 +183,7 @@ public final class JournalAppender {
     /** Appends the record in the private buffer. */
     private long append(final int length, final boolean isFence) {
         final Segment segment = claim(length, isFence);
-        segment.mapped().putBytes(segment.recordOffset(), buffer, 0, length);
+        segment.putByPage(buffer, length);
         return commit(segment, length);
     }
 

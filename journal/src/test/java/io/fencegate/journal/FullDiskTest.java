@@ -78,6 +78,57 @@ class FullDiskTest {
         startsWhereNothingIsLeftForWrites(config);
     }
 
+    /** Each sync makes the next write an overwrite, for which btrfs needs new space unless copy-on-write is off. */
+    @Test
+    void aFullCopyOnWriteDiskStillTakesWhatWasPreallocated() throws Exception {
+        mount("btrfs", 128);
+        final Path path = disk.resolve("journal");
+        try (Journal journal = JournalRig.open(path)) {
+            raise(journal);
+            journal.sync();
+            fill(disk.resolve("others"), Long.MAX_VALUE);
+            assertEquals(0, run("sync", "-f", disk.toString()));
+            fill(disk.resolve("rest"), Long.MAX_VALUE);
+
+            for (int i = 0; i < 10; i++) {
+                raise(journal);
+                rig.write(journal, 0, token, ++sequence, PAYLOAD);
+                journal.sync();
+            }
+        }
+        assertNull(JournalVerifier.verify(path).violation());
+        assertEquals(22, JournalVerifier.verify(path).positionLast());
+    }
+
+    /** A hole in the segment stands for the shared blocks that a snapshot leaves. */
+    @Test
+    void pagesWithoutSpaceRefuseWritesUntilSpaceReturns() throws Exception {
+        mount("tmpfs");
+        final Path path = disk.resolve("journal");
+        try (Journal journal = JournalRig.open(path)) {
+            raise(journal);
+            final String segment = new JournalDirectory(path).segmentFile(1, 1).toString();
+            assertEquals(0, run("fallocate", "--punch-hole", "--offset", "512K", "--length", "512K", segment));
+            journal.tend(System.nanoTime());
+            fill(disk.resolve("others"), Long.MAX_VALUE);
+            for (int step = 0; step < 4; step++) {
+                journal.tend(System.nanoTime());
+            }
+            assertTrue(journal.isDiskFull());
+            while (journal.appender().hasRoom(PAYLOAD.length())) {
+                rig.write(journal, 0, token, ++sequence, PAYLOAD);
+            }
+            assertEquals(8, sequence, "the pages before the hole are used");
+            raise(journal);
+
+            Files.delete(disk.resolve("others"));
+            awaitSpace(journal);
+            assertFalse(journal.isDiskFull());
+            rig.write(journal, 0, token, ++sequence, PAYLOAD);
+        }
+        assertNull(JournalVerifier.verify(path).violation());
+    }
+
     @Test
     void whatAKilledWriterHadTakenAheadIsEnoughToStart() throws Exception {
         mount("tmpfs");
@@ -203,8 +254,10 @@ class FullDiskTest {
         } else {
             final Path image = temporary.resolve("image");
             fill(image, mebibytes * MEBIBYTE);
-            isMounted = run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString()) == 0
-                    && run("mount", "-o", "loop", image.toString(), target.toString()) == 0;
+            final int made = type.equals("btrfs")
+                    ? run("mkfs.btrfs", "-q", image.toString())
+                    : run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+            isMounted = made == 0 && run("mount", "-o", "loop", image.toString(), target.toString()) == 0;
         }
         assumeTrue(isMounted, "SKIPPED: no " + type + " can be mounted here, so nothing is known of a full one");
         disk = target;

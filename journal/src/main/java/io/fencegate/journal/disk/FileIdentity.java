@@ -22,7 +22,7 @@ public final class FileIdentity {
     /** FS_IOC_GETVERSION of machines with 64 bits. */
     private static final long GET_VERSION = 0x8008_7601L;
 
-    private static final CLibrary LIBRARY = LibraryLoader.create(CLibrary.class)
+    static final CLibrary LIBRARY = LibraryLoader.create(CLibrary.class)
             .load(Platform.getNativePlatform().getStandardCLibraryName());
 
     private FileIdentity() {}

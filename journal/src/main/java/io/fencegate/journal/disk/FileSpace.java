@@ -2,11 +2,13 @@ package io.fencegate.journal.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import net.openhft.posix.PosixAPI;
+import org.agrona.BufferUtil;
 
 /**
  * Makes files whose space is theirs from the beginning: a store into a mapped file that finds no space kills the process.
@@ -15,6 +17,9 @@ import net.openhft.posix.PosixAPI;
  */
 public final class FileSpace {
     private static final int READ_WRITE = 2;
+    private static final long FS_IOC_GETFLAGS = 0x8008_6601L;
+    private static final long FS_IOC_SETFLAGS = 0x4008_6602L;
+    private static final int FS_NOCOW_FL = 0x0080_0000;
 
     private FileSpace() {}
 
@@ -41,7 +46,32 @@ public final class FileSpace {
      */
     public static void allocate(final Path file, final long length) throws IOException {
         Files.createFile(file);
+        disableCopyOnWrite(file);
         extend(file, length);
+    }
+
+    /**
+     * Asks the file system to overwrite a file in place, as {@code chattr +C} does. Otherwise btrfs needs new space for each
+     * write to an allocated block. Other file systems ignore or refuse the request, which is no error.
+     *
+     * @param file that is still empty
+     */
+    public static void disableCopyOnWrite(final Path file) {
+        final PosixAPI posix = PosixAPI.posix();
+        final int descriptor = posix.open(file.toString(), READ_WRITE, 0);
+        if (descriptor < 0) {
+            return;
+        }
+        final ByteBuffer flags = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.nativeOrder());
+        try {
+            if (FileIdentity.LIBRARY.ioctl(descriptor, FS_IOC_GETFLAGS, BufferUtil.address(flags)) == 0) {
+                flags.putInt(0, flags.getInt(0) | FS_NOCOW_FL);
+                FileIdentity.LIBRARY.ioctl(descriptor, FS_IOC_SETFLAGS, BufferUtil.address(flags));
+            }
+        } finally {
+            BufferUtil.free(flags);
+            posix.close(descriptor);
+        }
     }
 
     /**

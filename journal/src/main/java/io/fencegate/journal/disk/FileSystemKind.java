@@ -38,6 +38,7 @@ public final class FileSystemKind {
             "juicefs");
     private static final Set<String> WITH_LASTING_INODES =
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "bcachefs", "tmpfs");
+    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
     private static final String FUSE = "fuse.";
 
     private final String type;
@@ -89,6 +90,11 @@ public final class FileSystemKind {
     @Override
     public String toString() {
         return type;
+    }
+
+    /** Whether a write to an allocated block may need new space. @return false if unsure */
+    public boolean isCopyOnWrite() {
+        return COPY_ON_WRITE.contains(type);
     }
 
     /** Whether a file keeps its inode's number for life, so that a copy is known by another one. @return false if unsure */

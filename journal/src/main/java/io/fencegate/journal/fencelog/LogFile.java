@@ -4,6 +4,7 @@ import static io.fencegate.journal.fencelog.FenceLogDescriptor.HEADER_OFFSET;
 import static io.fencegate.journal.fencelog.FenceLogDescriptor.SLOTS;
 import static io.fencegate.journal.fencelog.FenceLogDescriptor.slotOffset;
 
+import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,6 +42,7 @@ class LogFile implements AutoCloseable {
         final FileChannel channel = FileChannel.open(
                 fresh, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
+            FileSpace.disableCopyOnWrite(fresh);
             final LogFile file = new LogFile(number, length, channel);
             file.fill(journalId);
             Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);

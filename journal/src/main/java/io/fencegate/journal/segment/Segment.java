@@ -11,6 +11,8 @@ import net.openhft.chronicle.bytes.PointerBytesStore;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A segment that is being written: a Chronicle queue of one preallocated file. Records are stored in its mapping directly,
@@ -20,6 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The event loop appends and reads until it moves to the next segment. Other threads prepare its pages, sync and close it.
  */
 public final class Segment {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Segment.class);
+
     /** Allows for a document's length word and padding, and for the zeros that end the queue. */
     private static final int OVERHEAD_LENGTH = 24;
 
@@ -29,6 +33,7 @@ public final class Segment {
     /** One byte in so many is kept for raised fences. */
     private static final int FENCES_SHARE = 16;
 
+    private static final int PAGE_LENGTH = 4096;
     private static final int PREFETCH_LENGTH = 4 * BitUtil.CACHE_LINE_LENGTH;
 
     private final SegmentId id;
@@ -101,6 +106,23 @@ public final class Segment {
         return commit(recordLength);
     }
 
+    /**
+     * Copies a record to {@link #recordOffset()} with no store that spans two pages. On a full btrfs disk each page fault
+     * write-protects all other pages, so such a store would fault on its two pages in turn for ever.
+     *
+     * @param record that fits, from offset 0
+     * @param recordLength in bytes
+     */
+    public void putByPage(final UnsafeBuffer record, final int recordLength) {
+        int copied = 0;
+        while (copied < recordLength) {
+            final int offset = recordOffset() + copied;
+            final int piece = Math.min(recordLength - copied, PAGE_LENGTH - (offset & PAGE_LENGTH - 1));
+            mapped.putBytes(offset, record, copied, piece);
+            copied += piece;
+        }
+    }
+
     /** {@return where in {@link #mapped()} the next record is to be stored} */
     public int recordOffset() {
         return end.getPlain() + Integer.BYTES;
@@ -167,6 +189,15 @@ public final class Segment {
         return !isLeft() && pages.prepareAhead(end.getAcquire());
     }
 
+    boolean arePagesRefused() {
+        return !isLeft() && pages.isRefused();
+    }
+
+    /** Whether a record would touch only pages that are prepared. */
+    boolean hasPagesFor(final int recordLength) {
+        return recordLength + OVERHEAD_LENGTH <= pages.preparedEnd() - end.getPlain();
+    }
+
     boolean needsPagesSoon() {
         return pages.isUrgent(end.getAcquire());
     }
@@ -186,7 +217,12 @@ public final class Segment {
      */
     synchronized void close(final long keptLength) throws IOException {
         pages.unmap();
-        channel.truncate(end.getAcquire() + Math.max(keptLength, SegmentLength.TERMINATOR_LENGTH));
+        try {
+            channel.truncate(end.getAcquire() + Math.max(keptLength, SegmentLength.TERMINATOR_LENGTH));
+        } catch (final IOException e) {
+            // On a copy-on-write file system, even this needs space.
+            LOGGER.warn("cannot release the unused space of a segment: segment={}", id.number(), e);
+        }
         channel.close();
     }
 }

@@ -13,7 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The memory mapping of a segment, and the background work that keeps page faults and TLB flushes away from the event loop.
- * That work only saves time, so its errors are ignored. The mapping has a file descriptor of its own: the kernel reports a
+ * A page that the file system has no space for is reported, because a store to it would end the process. Other errors of that
+ * work cost only time. The mapping has a file descriptor of its own: the kernel reports a
  * failed write-back once per descriptor, and the segment's sync must see it.
  */
 final class SegmentPages {
@@ -28,11 +29,15 @@ final class SegmentPages {
     private static final int MADV_POPULATE_READ = 22;
     private static final int MADV_POPULATE_WRITE = 23;
 
+    /** What populating returns in place of a SIGBUS. A kernel that cannot populate returns EINVAL. */
+    private static final int EFAULT = 14;
+
     private final MappedByteBuffer mapping;
     private final UnsafeBuffer buffer;
     private final int length;
     private boolean isSynced;
-    private int prepared;
+    private volatile int prepared;
+    private boolean isRefused;
 
     SegmentPages(final Path file, final int length) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -54,14 +59,18 @@ final class SegmentPages {
         advise(0, length, areFrequent ? MADV_RANDOM : MADV_HUGEPAGE);
     }
 
-    /** Prepares the next few pages after the last record. Returns false if enough are ready. */
+    /** Prepares the next few pages after the last record. Returns false if enough are ready, or if they are refused. */
     boolean prepareAhead(final int end) {
         if (prepared >= Math.min(length, (long) end + aheadLength())) {
             return false;
         }
         final int offset = Math.max(prepared, end & -STEP_LENGTH);
         final int step = Math.min(STEP_LENGTH, length - offset);
-        advise(offset, step, MADV_POPULATE_WRITE);
+        isRefused = advise(offset, step, MADV_POPULATE_WRITE) != 0
+                && PosixAPI.posix().lastError() == EFAULT;
+        if (isRefused) {
+            return false;
+        }
         if (isSynced) {
             // The first write of an allocated block changes the file's metadata, which would slow the sync of a record.
             writeBack(offset, step);
@@ -69,6 +78,16 @@ final class SegmentPages {
         }
         prepared = offset + step;
         return true;
+    }
+
+    /** Whether the file system refused the pages that were last asked for. */
+    boolean isRefused() {
+        return isRefused;
+    }
+
+    /** The offset up to which pages are prepared. Any thread. */
+    int preparedEnd() {
+        return prepared;
     }
 
     /** Whether appends will soon reach pages that are not prepared. */
@@ -97,8 +116,8 @@ final class SegmentPages {
         PosixAPI.posix().msync(buffer.addressOffset() + offset, rangeLength, MS_SYNC);
     }
 
-    private void advise(final int offset, final int rangeLength, final int advice) {
-        PosixAPI.posix().madvise(buffer.addressOffset() + offset, rangeLength, advice);
+    private int advise(final int offset, final int rangeLength, final int advice) {
+        return PosixAPI.posix().madvise(buffer.addressOffset() + offset, rangeLength, advice);
     }
 
     private int aheadLength() {

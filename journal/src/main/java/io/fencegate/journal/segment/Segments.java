@@ -1,6 +1,7 @@
 package io.fencegate.journal.segment;
 
 import io.fencegate.journal.disk.Background;
+import io.fencegate.journal.disk.FileSystemKind;
 import io.fencegate.journal.queue.SegmentLocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,9 @@ public final class Segments implements AutoCloseable {
     /** Chronicle maps whole pages of the largest kind that it knows. */
     private static final int PAGE_LENGTH = 64 << 10;
 
+    /** The prepared bytes that writes leave to fences while further pages are refused. */
+    private static final int FENCE_PAGES_LENGTH = 32 << 10;
+
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
 
     private final SegmentMaker maker;
@@ -40,7 +44,9 @@ public final class Segments implements AutoCloseable {
     private final SegmentSync sync;
     private volatile Segment current;
     private volatile boolean isFull;
+    private volatile boolean arePagesRefused;
     private long triedNs;
+    private long pagesTriedNs;
 
     /**
      * Makes the first segment. On a full disk it is a small one for fences alone, out of the space below the floor: the
@@ -169,6 +175,10 @@ public final class Segments implements AutoCloseable {
      */
     public boolean hasRoom(final int recordLength) {
         final Segment segment = current;
+        if (arePagesRefused) {
+            final int wanted = recordLength + FENCE_PAGES_LENGTH;
+            return segment.holdsWrite(wanted) && segment.hasPagesFor(wanted);
+        }
         return segment.holdsWrite(recordLength) || segment.next() != null;
     }
 
@@ -180,6 +190,11 @@ public final class Segments implements AutoCloseable {
      */
     public boolean hasRoomForFence(final int recordLength) {
         final Segment segment = current;
+        if (arePagesRefused) {
+            final boolean staysInSegment =
+                    segment.next() == null ? segment.holdsFence(recordLength) : segment.holdsWrite(recordLength);
+            return staysInSegment && segment.hasPagesFor(recordLength);
+        }
         return segment.holdsFence(recordLength) || segment.next() != null;
     }
 
@@ -190,7 +205,7 @@ public final class Segments implements AutoCloseable {
      * @return count; no limit where the disk is full, for then refusals are true
      */
     public int recordsMax() {
-        if (isFull) {
+        if (isFull()) {
             return Integer.MAX_VALUE;
         }
         final Segment segment = current;
@@ -206,7 +221,7 @@ public final class Segments implements AutoCloseable {
      * @return work done
      */
     public int tend(final long nowNs) {
-        return prepare(nowNs) + preparePages();
+        return prepare(nowNs) + preparePages(nowNs);
     }
 
     /**
@@ -275,16 +290,38 @@ public final class Segments implements AutoCloseable {
         }
     }
 
-    private int preparePages() {
+    private int preparePages(final long nowNs) {
+        if (arePagesRefused && nowNs - pagesTriedNs < RETRY_INTERVAL_NS) {
+            return 0;
+        }
+        pagesTriedNs = nowNs;
         final Segment segment = current;
         final Segment next = segment.next();
-        if (!segment.preparePages() && (next == null || !next.preparePages())) {
+        final boolean hasPrepared =
+                segment.preparePages() || !segment.arePagesRefused() && next != null && next.preparePages();
+        onPagesRefused(segment.arePagesRefused() || next != null && next.arePagesRefused());
+        if (!hasPrepared) {
             return 0;
         }
         if (!segment.needsPagesSoon()) {
             Background.rest();
         }
         return 1;
+    }
+
+    private void onPagesRefused(final boolean areRefused) {
+        if (areRefused == arePagesRefused) {
+            return;
+        }
+        arePagesRefused = areRefused;
+        if (areRefused) {
+            LOGGER.warn(
+                    "the disk is full: the file system has no space for a segment's preallocated pages, so writes will be"
+                            + " refused: store={}",
+                    store);
+        } else {
+            LOGGER.info("the file system has space for the segment's pages again: store={}", store);
+        }
     }
 
     /**
@@ -315,6 +352,11 @@ public final class Segments implements AutoCloseable {
     /** Highest position known to be on disk. @return from 0; any thread */
     public long syncedPosition() {
         return sync.syncedPosition();
+    }
+
+    /** {@return whether the segments are on a copy-on-write file system} */
+    public boolean isCopyOnWrite() {
+        return new FileSystemKind(store.type()).isCopyOnWrite();
     }
 
     /** The segment that is being written. @return the line's thread appends to it */
@@ -356,9 +398,9 @@ public final class Segments implements AutoCloseable {
         return current.number() - sync.oldestNumber() > UNSEALED_MAX / 2;
     }
 
-    /** Whether there is no space for a next segment. @return true until there is */
+    /** Whether there is no space for a next segment, or for the pages of one. @return true until there is */
     public boolean isFull() {
-        return isFull;
+        return isFull || arePagesRefused;
     }
 
     /**

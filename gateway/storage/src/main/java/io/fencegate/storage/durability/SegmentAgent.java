@@ -48,7 +48,8 @@ public final class SegmentAgent implements Agent {
     public boolean hasWork() {
         return journal.position() != positionTended
                 || journal.syncedPosition() != syncedPositionTold
-                || journal.isSegmentUrgent();
+                || journal.isSegmentUrgent()
+                || journal.isDiskFull();
     }
 
     @Override
