@@ -4,16 +4,14 @@ import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -22,14 +20,17 @@ import java.util.function.Consumer;
  * <p>A version is published by renaming it out of the holder's own staging directory. A newer holder deletes that
  * directory when it opens the resource, so the file system itself refuses a stale rename, however late it comes.
  *
- * <p>Thread-safe; puts run one at a time.
+ * <p>Thread-safe; puts run one at a time. Several threads or processes may also open a resource with the same token:
+ * each put gets a sequence of its own, and none waits for a paused one.
  */
 public final class FencedFile implements Closeable {
     private static final long STAGING_NUMBER_BOUND = 1_000_000_000_000_000_000L;
+    private static final long BACKOFF_MIN_NS = 100_000;
+    private static final long BACKOFF_MAX_NS = 100_000_000;
 
     private final ResourceDirectory directory;
     private final long token;
-    private final Entry staging;
+    private final StagingDirectory staging;
     private final Consumer<Step> steps;
     private boolean isClosed;
 
@@ -37,7 +38,9 @@ public final class FencedFile implements Closeable {
         this.directory = directory;
         this.token = token;
         this.steps = steps;
-        staging = directory.entry(Entry.Kind.STAGING, token, new SecureRandom().nextLong(STAGING_NUMBER_BOUND));
+        final long number = new SecureRandom().nextLong(STAGING_NUMBER_BOUND);
+        staging = new StagingDirectory(
+                directory.entry(Entry.Kind.STAGING, token, number).path());
     }
 
     static FencedFile open(final ResourceDirectory directory, final long token, final Consumer<Step> steps)
@@ -66,7 +69,7 @@ public final class FencedFile implements Closeable {
         steps.accept(Step.FENCES_LISTED);
         for (final Entry other : directory.list(Entry.Kind.STAGING)) {
             if (other.token() < token) {
-                ResourceDirectory.remove(other);
+                new StagingDirectory(other.path()).delete();
             }
         }
         directory.sync();
@@ -96,6 +99,33 @@ public final class FencedFile implements Closeable {
     }
 
     /**
+     * Sets how many versions the resource keeps. The setting is stored with the resource, so it also applies to later
+     * holders. Versions beyond it are deleted by the next put.
+     *
+     * @param count of versions, including the newest; a resource keeps 1 until this is called
+     * @throws StaleFileTokenException if a higher token has opened the resource; nothing was changed
+     * @throws IOException on any other failure
+     * @throws IllegalArgumentException if the count is not positive
+     * @throws IllegalStateException if this file is closed
+     */
+    public synchronized void keepVersions(final int count) throws IOException {
+        if (count < 1) {
+            throw new IllegalArgumentException("At least one version must be kept: count=" + count);
+        }
+        checkUsable();
+        try {
+            staging.writeDraft(new ByteArrayInputStream((count + "\n").getBytes(StandardCharsets.US_ASCII)), steps);
+            staging.moveDraftTo(directory.keepFile());
+        } catch (final NoSuchFileException revoked) {
+            directory.checkNotFenced(token);
+            throw revoked;
+        } finally {
+            staging.deleteDraft();
+        }
+        directory.sync();
+    }
+
+    /**
      * Publishes a version, as {@link #put(InputStream)} does.
      *
      * @param content its bytes
@@ -107,65 +137,79 @@ public final class FencedFile implements Closeable {
     }
 
     /**
-     * Publishes a version atomically, syncs it, and deletes older ones.
+     * Publishes a version atomically, syncs it, and deletes those that are no longer {@linkplain #keepVersions kept}.
      *
-     * @param content read to its end, and not closed
+     * @param content read to its end, and not closed; if it throws, nothing is published
      * @return the version's sequence under this token, from 1
      * @throws StaleFileTokenException if a higher token has opened the resource; nothing was published
      * @throws IOException on any other failure; readers then see either the previous version or the whole new one
      * @throws IllegalStateException if this file is closed
      */
     public synchronized long put(final InputStream content) throws IOException {
-        if (isClosed) {
-            throw new IllegalStateException("The file is closed: resource=" + directory.resource());
-        }
-        final Path draft = staging.path().resolve("draft");
-        final long sequence;
+        checkUsable();
+        final int keepCountBefore = directory.keepCount();
+        final Entry version;
         try {
-            write(content, draft);
-            sequence = nextSequence();
-            directory.checkNotFenced(token);
-            steps.accept(Step.PUT_CHECKED);
-            Files.move(draft, directory.entry(Entry.Kind.DATA, token, sequence).path(), StandardCopyOption.ATOMIC_MOVE);
+            staging.writeDraft(content, steps);
+            version = publishDraft();
         } catch (final NoSuchFileException revoked) {
             directory.checkNotFenced(token);
             throw revoked;
         } finally {
-            Files.deleteIfExists(draft);
+            staging.deleteDraft();
         }
         steps.accept(Step.RENAMED);
-        syncAndCleanUp();
-        return sequence;
-    }
-
-    private void write(final InputStream content, final Path draft) throws IOException {
-        directory.checkNotFenced(token);
-        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            steps.accept(Step.DRAFT_CREATED);
-            content.transferTo(Channels.newOutputStream(channel));
-            channel.force(true);
-        }
-        steps.accept(Step.DRAFT_SYNCED);
-    }
-
-    private long nextSequence() throws IOException {
-        final Optional<FileVersion> newest = directory.read();
-        if (newest.isEmpty()) {
-            return 1;
-        }
-        try (FileVersion version = newest.get()) {
-            return version.token() == token ? version.sequence() + 1 : 1;
-        }
-    }
-
-    /** Lists before it syncs, so that the version which it keeps is on disk. */
-    private void syncAndCleanUp() throws IOException {
-        final List<Entry> versions = directory.list(Entry.Kind.DATA);
         directory.sync();
         directory.markPublished();
         steps.accept(Step.PUBLISHED);
-        for (final Entry old : versions.subList(0, Math.max(0, versions.size() - 1))) {
-            Files.deleteIfExists(old.path());
+        // The first reading refuses a damaged setting in time. Another holder of this token may have raised it since.
+        deleteOldVersions(version, Math.max(keepCountBefore, directory.keepCount()));
+        return version.number();
+    }
+
+    private void checkUsable() throws IOException {
+        if (isClosed) {
+            throw new IllegalStateException("The file is closed: resource=" + directory.resource());
+        }
+        directory.checkNotFenced(token);
+    }
+
+    /**
+     * Each put claims, cancels the other claims of its token, and only then chooses its sequence. So of two puts, the one
+     * that claimed first has either published before the other chooses, or fails to rename and tries again.
+     */
+    private Entry publishDraft() throws IOException {
+        for (long backoffNs = BACKOFF_MIN_NS; ; backoffNs = Math.min(2 * backoffNs, BACKOFF_MAX_NS)) {
+            staging.claim();
+            for (final Entry other : directory.list(Entry.Kind.STAGING)) {
+                if (other.token() == token && !other.path().equals(staging.path())) {
+                    new StagingDirectory(other.path()).cancelClaim();
+                }
+            }
+            final Entry version = directory.entry(Entry.Kind.DATA, token, nextSequence());
+            directory.checkNotFenced(token);
+            steps.accept(Step.PUT_CHECKED);
+            if (staging.tryPublishClaimed(version.path())) {
+                return version;
+            }
+            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(backoffNs));
+        }
+    }
+
+    private long nextSequence() throws IOException {
+        return directory
+                        .newest()
+                        .filter(newest -> newest.token() == token)
+                        .map(Entry::number)
+                        .orElse(0L)
+                + 1;
+    }
+
+    /** Counts back from this put's version: that one is on disk, and no older one can appear under the listing. */
+    private void deleteOldVersions(final Entry version, final int keepCount) throws IOException {
+        final List<Entry> older = directory.versionsBefore(version);
+        for (final Entry old : older.subList(0, Math.max(0, older.size() - (keepCount - 1)))) {
+            staging.discard(old.path());
             steps.accept(Step.OLD_VERSION_DELETED);
         }
     }
@@ -174,6 +218,6 @@ public final class FencedFile implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         isClosed = true;
-        ResourceDirectory.remove(staging);
+        staging.delete();
     }
 }

@@ -2,10 +2,12 @@ package io.fencegate.client.file;
 
 import io.fencegate.core.grant.ResourceName;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,8 +15,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +27,12 @@ import java.util.stream.Stream;
 
 /** The directory of one resource, and the file system calls on it. It follows no symbolic link. Thread-safe. */
 final class ResourceDirectory {
+    /** How often a step is repeated that other holders can undo. */
+    static final int ATTEMPTS_MAX = 1000;
+
     private static final int READABLE_LENGTH_MAX = 64;
     private static final int HASH_LENGTH = 16;
-    private static final int ATTEMPTS_MAX = 1000;
+    private static final int KEEP_LENGTH_MAX = 16;
 
     /** Created before any version is deleted, so that a listing without one is known to have missed it. */
     private static final String PUBLISHED = "published";
@@ -48,7 +55,7 @@ final class ResourceDirectory {
     }
 
     /** The hash tells names apart, also where the file system ignores case; the rest is for people. */
-    private static String nameOf(final String resource) {
+    static String nameOf(final String resource) {
         final String readable = resource.replaceAll("[^A-Za-z0-9]", "_").toLowerCase(Locale.ROOT);
         try {
             final byte[] hash = MessageDigest.getInstance("SHA-256").digest(resource.getBytes(StandardCharsets.UTF_8));
@@ -57,6 +64,20 @@ final class ResourceDirectory {
         } catch (final NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every JDK has SHA-256", impossible);
         }
+    }
+
+    /** Whether the store has the directory of any resource. */
+    static boolean existsAnyIn(final Path store) throws IOException {
+        try (DirectoryStream<Path> resources =
+                Files.newDirectoryStream(store, "*-" + "[0-9a-f]".repeat(2 * HASH_LENGTH))) {
+            return resources.iterator().hasNext();
+        } catch (final DirectoryIteratorException unreadable) {
+            throw unreadable.getCause();
+        }
+    }
+
+    boolean exists() {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
     }
 
     String resource() {
@@ -97,53 +118,101 @@ final class ResourceDirectory {
         touch(path.resolve(PUBLISHED));
     }
 
+    /** The file that holds the number of versions to keep. */
+    Path keepFile() {
+        return path.resolve("keep");
+    }
+
+    int keepCount() throws IOException {
+        final String text;
+        try (InputStream content = Files.newInputStream(keepFile(), LinkOption.NOFOLLOW_LINKS)) {
+            text = new String(content.readNBytes(KEEP_LENGTH_MAX), StandardCharsets.US_ASCII);
+        } catch (final NoSuchFileException unset) {
+            return 1;
+        }
+        if (!text.matches("[1-9][0-9]{0,9}\n?") || Long.parseLong(text.trim()) > Integer.MAX_VALUE) {
+            throw new FileSystemException(
+                    keepFile().toString(), null, "it must hold only the number of versions to keep; set that again");
+        }
+        return Integer.parseInt(text.trim());
+    }
+
     /**
-     * Opens the newest version. Versions are deleted oldest first, so if the newest listed one still exists, no newer one
+     * Finds the newest version. Versions are deleted oldest first, so if the newest listed one still exists, no newer one
      * was deleted under the listing.
      */
-    Optional<FileVersion> read() throws IOException {
+    Optional<Entry> newest() throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             final List<Entry> versions = list(Entry.Kind.DATA);
-            if (versions.isEmpty() && !Files.exists(path.resolve(PUBLISHED), LinkOption.NOFOLLOW_LINKS)) {
-                return Optional.empty();
-            }
-            final Optional<FileVersion> newest =
-                    versions.isEmpty() ? Optional.empty() : open(versions.get(versions.size() - 1));
-            if (newest.isPresent()) {
-                return newest;
+            if (versions.isEmpty()) {
+                if (!Files.exists(path.resolve(PUBLISHED), LinkOption.NOFOLLOW_LINKS)) {
+                    return Optional.empty();
+                }
+            } else if (describe(versions.get(versions.size() - 1)).isPresent()) {
+                return Optional.of(versions.get(versions.size() - 1));
             }
         }
         throw new NoSuchFileException(
                 path.toString(), null, "the resource was published, but its newest version is missing");
     }
 
-    private static Optional<FileVersion> open(final Entry version) throws IOException {
+    /** Returns the versions that are older than one, oldest first. */
+    List<Entry> versionsBefore(final Entry version) throws IOException {
+        return list(Entry.Kind.DATA).stream()
+                .filter(other -> Entry.OLDEST_FIRST.compare(other, version) < 0)
+                .toList();
+    }
+
+    /** Opens the newest version. */
+    Optional<FileVersion> read() throws IOException {
+        for (Optional<Entry> newest = newest(); newest.isPresent(); newest = newest()) {
+            final Optional<FileVersion> version = open(newest.get());
+            if (version.isPresent()) {
+                return version;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Describes the versions, oldest first. It finds the newest before it lists, so that the list has no holes. */
+    List<FileVersionInfo> versions() throws IOException {
+        for (Optional<Entry> newest = newest(); newest.isPresent(); newest = newest()) {
+            final List<FileVersionInfo> versions = new ArrayList<>();
+            for (final Entry older : versionsBefore(newest.get())) {
+                describe(older).ifPresentOrElse(versions::add, versions::clear);
+            }
+            final Optional<FileVersionInfo> last = describe(newest.get());
+            if (last.isPresent()) {
+                versions.add(last.get());
+                return List.copyOf(versions);
+            }
+        }
+        return List.of();
+    }
+
+    /** Returns nothing if the version does not exist. */
+    static Optional<FileVersion> open(final Entry version) throws IOException {
         try {
             return Optional.of(new FileVersion(
                     version.token(),
                     version.number(),
                     Files.newInputStream(version.path(), LinkOption.NOFOLLOW_LINKS)));
-        } catch (final NoSuchFileException replaced) {
+        } catch (final NoSuchFileException deleted) {
             return Optional.empty();
         }
     }
 
-    /** Deletes a staging directory with its drafts. Renaming it would not stop a rename whose path is already resolved. */
-    static void remove(final Entry staging) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            if (Files.isDirectory(staging.path(), LinkOption.NOFOLLOW_LINKS)) {
-                for (final Path draft : children(staging.path())) {
-                    Files.deleteIfExists(draft);
-                }
-            }
-            try {
-                Files.deleteIfExists(staging.path());
-                return;
-            } catch (final DirectoryNotEmptyException refilled) {
-                if (attempt == ATTEMPTS_MAX) {
-                    throw refilled;
-                }
-            }
+    private static Optional<FileVersionInfo> describe(final Entry version) throws IOException {
+        try {
+            final BasicFileAttributes file =
+                    Files.readAttributes(version.path(), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return Optional.of(new FileVersionInfo(
+                    version.token(),
+                    version.number(),
+                    file.size(),
+                    file.lastModifiedTime().toInstant()));
+        } catch (final NoSuchFileException deleted) {
+            return Optional.empty();
         }
     }
 
@@ -155,7 +224,7 @@ final class ResourceDirectory {
         }
     }
 
-    private static List<Path> children(final Path directory) throws IOException {
+    static List<Path> children(final Path directory) throws IOException {
         try (Stream<Path> children = Files.list(directory)) {
             return children.toList();
         } catch (final NoSuchFileException missing) {

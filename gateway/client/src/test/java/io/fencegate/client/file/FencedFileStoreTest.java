@@ -8,19 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stale holder changes nothing that a reader sees, wherever it is paused or killed. */
 @Timeout(120)
@@ -55,6 +61,7 @@ class FencedFileStoreTest {
             try (FencedFile successor = store.open("report", 3)) {
                 final String found = text(successor.read());
                 assertEquals(valueAt(step), found);
+                final List<FileVersionInfo> versions = store.versions("report");
 
                 signal(holder, "CONT");
                 holder.getOutputStream().write('\n');
@@ -63,6 +70,7 @@ class FencedFileStoreTest {
                 assertEquals(found.equals("second") ? "published" : "stale", output.readLine());
                 assertEquals(0, holder.waitFor());
                 assertEquals(found, text(store.read("report")));
+                assertEquals(versions, store.versions("report"));
                 successor.put(bytes("third"));
             }
         } finally {
@@ -110,16 +118,106 @@ class FencedFileStoreTest {
             }
             return null;
         };
-        final ExecutorService threads = Executors.newCachedThreadPool();
-        try {
-            for (final Future<Void> done : threads.invokeAll(List.of(holder, holder, holder))) {
-                done.get();
-            }
-        } finally {
-            threads.shutdownNow();
-        }
+        runAll(List.of(holder, holder, holder));
 
         assertEquals(Long.toString(published.get()), text(store.read("report")));
+    }
+
+    /** The second put deletes the version whose sequence the paused process had chosen, so that name is free again. */
+    @Test
+    void aPausedPutNeitherBlocksNorRepeatsThePutsOfItsOwnToken() throws Exception {
+        final Process holder = startHolder(Step.PUT_CHECKED);
+        try (BufferedReader output = holder.inputReader()) {
+            assertEquals("waiting", output.readLine());
+            assertEquals(1, put("report", 2, "one"));
+            assertEquals(2, put("report", 2, "two"));
+
+            holder.getOutputStream().write(bytes("\n\n"));
+            holder.getOutputStream().flush();
+            assertEquals(0, holder.waitFor());
+        } finally {
+            holder.destroyForcibly().waitFor();
+        }
+
+        assertEquals(List.of("2-3 second"), kept());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1000})
+    void parallelPutsUnderOneTokenGetConsecutiveSequences(final int keepCount) throws Exception {
+        keep(7, keepCount);
+        final AtomicLong contents = new AtomicLong();
+        final Map<Long, String> published = new ConcurrentHashMap<>();
+        final Callable<Void> writer = () -> {
+            try (FencedFile file = store.open("report", 7)) {
+                for (int i = 0; i < 15; i++) {
+                    final String content = "content " + contents.incrementAndGet();
+                    published.put(file.put(bytes(content)), content);
+                }
+            }
+            return null;
+        };
+
+        runAll(Collections.nCopies(8, writer));
+
+        assertEquals(120, published.size());
+        assertEquals(
+                LongStream.rangeClosed(Math.max(1, 121 - keepCount), 120)
+                        .mapToObj(sequence -> "7-" + sequence + " " + published.get(sequence))
+                        .toList(),
+                kept());
+    }
+
+    @Test
+    void laterHoldersKeepAsManyVersionsAsWasSet() throws IOException {
+        assertEquals(List.of(), kept());
+        keep(1, 3);
+        put("report", 1, "a");
+        put("report", 2, "b");
+        put("report", 2, "cc");
+        put("report", 3, "");
+
+        assertEquals(List.of("2-1 b", "2-2 cc", "3-1 "), kept());
+        assertEquals(
+                List.of(1L, 2L, 0L),
+                store.versions("report").stream().map(FileVersionInfo::length).toList());
+        assertEquals(Optional.empty(), store.read("report", 1, 1));
+
+        keep(4, 1);
+        put("report", 4, "d");
+        assertEquals(List.of("4-1 d"), kept());
+        assertThrows(IllegalArgumentException.class, () -> keep(4, 0));
+    }
+
+    @Test
+    void aHolderThatIsFencedWhileItSetsTheCountChangesNothing() throws IOException {
+        try (FencedFile stale = FencedFile.open(new ResourceDirectory(directory, "report"), 1, step -> {
+            if (step == Step.DRAFT_SYNCED) {
+                keep(2, 5);
+            }
+        })) {
+            assertThrows(StaleFileTokenException.class, () -> stale.keepVersions(1));
+        }
+
+        put("report", 2, "a");
+        put("report", 2, "b");
+        assertEquals(List.of("2-1 a", "2-2 b"), kept());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "-1", "three", "2147483648", "1\n                 and more"})
+    void aDamagedCountIsNamedAndDeletesNothing(final String content) throws IOException {
+        put("report", 1, "a");
+        final Path file = Files.writeString(onlyResource().resolve("keep"), content);
+
+        assertEquals(
+                file.toString(),
+                assertThrows(FileSystemException.class, () -> put("report", 1, "b"))
+                        .getFile());
+
+        keep(1, 2);
+        put("report", 1, "c");
+        assertEquals(List.of("1-1 a", "1-2 c"), kept());
     }
 
     @Test
@@ -194,6 +292,34 @@ class FencedFileStoreTest {
         put("report", 1, "first");
         Files.delete(onlyResource().resolve("data-0000000000000000001-1"));
         assertThrows(NoSuchFileException.class, () -> store.read("report"));
+    }
+
+    private static void runAll(final List<Callable<Void>> tasks) throws Exception {
+        final ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (final Future<Void> done : threads.invokeAll(tasks)) {
+                done.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private void keep(final long token, final int count) {
+        try (FencedFile file = store.open("report", token)) {
+            file.keepVersions(count);
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private List<String> kept() throws IOException {
+        final List<String> kept = new ArrayList<>();
+        for (final FileVersionInfo version : store.versions("report")) {
+            kept.add(version.token() + "-" + version.sequence() + " "
+                    + text(store.read("report", version.token(), version.sequence())));
+        }
+        return kept;
     }
 
     private static String valueAt(final Step step) {
