@@ -23,6 +23,7 @@ import io.fencegate.app.demo.DemoCommand;
 import io.fencegate.app.file.FileCommand;
 import io.fencegate.app.file.GetCommand;
 import io.fencegate.app.file.PutCommand;
+import io.fencegate.app.file.VersionsCommand;
 import io.fencegate.app.journal.CheckpointCommand;
 import io.fencegate.app.journal.DigestCommand;
 import io.fencegate.app.journal.ImportCommand;
@@ -68,7 +69,7 @@ import picocli.CommandLine.Help.Ansi;
             "Exit codes: 0 success; 1 request refused; 2 invalid usage or configuration, or"
                     + " directory in use; 3 unreachable or timed out;"
                     + " 4 verification found a violation or damage; 5 internal error or failed disk sync;"
-                    + " 6 media driver or cluster lost; 126 and 127 lock could not run CMD;"
+                    + " 6 media driver or cluster lost; 126 and 127 CMD could not be run;"
                     + " 141 standard output closed."
         })
 public final class Fencegate extends Program {
@@ -141,7 +142,8 @@ public final class Fencegate extends Program {
                 "file",
                 terminal -> new CommandLine(new FileCommand())
                         .addSubcommand(new PutCommand(terminal))
-                        .addSubcommand(new GetCommand(terminal)));
+                        .addSubcommand(new GetCommand(terminal))
+                        .addSubcommand(new VersionsCommand(terminal)));
         commands.put("leases", LeasesCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("stat", StatCommand::new);

@@ -30,6 +30,9 @@ class HelpTest {
                         List.of("sequencer", "keys"),
                         List.of("sequencer", "access"),
                         List.of("sequencer", "limits"),
+                        List.of("file", "put"),
+                        List.of("file", "get"),
+                        List.of("file", "versions"),
                         List.of("journal", "checkpoint"),
                         List.of("journal", "repair"),
                         List.of("journal", "retain")));

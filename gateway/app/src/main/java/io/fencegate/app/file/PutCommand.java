@@ -2,41 +2,71 @@ package io.fencegate.app.file;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.exec.UserCommand;
 import io.fencegate.client.file.FencedFile;
 import io.fencegate.client.file.FencedFileStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code fencegate file put}. The command's thread. */
 @Command(
         name = "put",
+        customSynopsis = "fencegate file put DIR NAME [OPTIONS] [-- CMD [ARGS...]]",
         description = {
             "Publish a new version of a fenced file.",
-            "Raises the fence, then publishes standard input atomically, syncs it, and deletes older versions."
+            "Raises the fence, runs CMD, and publishes its standard output only if it exits with 0."
+                    + " The version is published atomically and synced. Then versions beyond --keep are deleted.",
+            "",
+            "Without CMD, publishes --file or standard input."
+                    + " A pipe does not show whether its writer failed, so whatever arrives is published."
         },
         footer = {
             "",
             "Example:",
-            "  $ fencegate lock report -- fencegate file put /srv/store report --file report.csv",
+            "  $ fencegate file put /srv/store report --token 3 -- ./report.sh",
             "  PUBLISHED resource=report token=3 sequence=1",
             "",
-            "Exit codes: 0 published; 1 STALE_TOKEN; 2 invalid usage, or the directory cannot be used."
+            "Exit codes: 0 published; 1 STALE_TOKEN; 2 invalid usage, or the directory cannot be used;"
+                    + " 126 CMD is not executable; 127 CMD not found. If CMD fails: its own, or 128+N if signal N"
+                    + " killed it, with the message COMMAND_FAILED."
         })
 public final class PutCommand extends StoreCommand {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "2..*", paramLabel = "CMD", description = "Program that prints the content, and its arguments.")
+    private List<String> command;
+
+    @Mixin
+    private TokenOption tokenOption;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "COUNT",
+            description =
+                    "Keep this many versions, the newest included, from now on. Default: as last set for NAME, or 1.")
+    private Integer keepCount;
+
     @Option(names = "--file", paramLabel = "FILE", description = "Publish this file's bytes instead of standard input.")
     private Path source;
 
     @Mixin
     private OutputOptions output;
+
+    private int commandExitCode;
 
     /**
      * Creates the command.
@@ -48,19 +78,74 @@ public final class PutCommand extends StoreCommand {
     }
 
     @Override
-    void run(final FencedFileStore store, final String resource, final OptionalLong fencingToken) throws IOException {
-        final long token = fencingToken.orElseThrow(() -> new CommandException(
-                ExitCode.USAGE,
-                "no token for resource=" + resource
-                        + "; run this under fencegate lock with the same name, or pass --token"));
+    public Integer call() {
+        final int exitCode = super.call();
+        return commandExitCode != 0 ? commandExitCode : exitCode;
+    }
+
+    @Override
+    void run(final FencedFileStore store, final String resource) throws IOException {
+        final long token = tokenOption
+                .find(terminal(), resource)
+                .orElseThrow(() -> new CommandException(
+                        ExitCode.USAGE,
+                        "no token for resource=" + resource
+                                + "; run this under fencegate lock with the same name, or pass --token"));
+        checkArguments();
+        final UserCommand program = command == null ? null : UserCommand.of(command);
+        if (program != null) {
+            program.check("nothing was published");
+        }
+        try (InputStream content = source == null ? terminal().in() : Files.newInputStream(source);
+                FencedFile file = store.open(resource, token)) {
+            if (keepCount != null) {
+                file.keepVersions(keepCount);
+            }
+            printPublished(
+                    resource, token, program == null ? file.put(content) : ProducerOutput.publish(program, file));
+        } catch (final ProducerOutput.FailedException failed) {
+            commandExitCode = failed.exitCode();
+            reportFailedCommand(resource);
+        }
+    }
+
+    private void checkArguments() {
+        final List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+        final int beforeCommand = arguments.size() - 1 - (command == null ? 0 : command.size());
+        final boolean hasSeparator =
+                beforeCommand >= 0 && arguments.get(beforeCommand).equals("--");
+        if (command != null && !hasSeparator) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "unexpected argument: " + command.get(0) + "; put -- before a program, or --file before a file");
+        }
+        if (command == null && hasSeparator) {
+            throw new CommandException(ExitCode.USAGE, "CMD is missing after --");
+        }
+        if (command != null && source != null) {
+            throw new CommandException(ExitCode.USAGE, "pass either --file or CMD, not both");
+        }
         if (source != null && (!Files.isReadable(source) || Files.isDirectory(source))) {
             throw new CommandException(ExitCode.USAGE, "not a readable file: --file " + source);
         }
-        final long sequence;
-        try (InputStream content = source == null ? terminal().in() : Files.newInputStream(source);
-                FencedFile file = store.open(resource, token)) {
-            sequence = file.put(content);
+        if (keepCount != null && keepCount < 1) {
+            throw new CommandException(ExitCode.USAGE, "invalid count: --keep " + keepCount + "; expected at least 1");
         }
+    }
+
+    private void reportFailedCommand(final String resource) {
+        final CommandException refusal = new CommandException(
+                ExitCode.REFUSED,
+                "COMMAND_FAILED: CMD exited with " + commandExitCode + ", so nothing was published: resource="
+                        + resource,
+                new JsonObject()
+                        .put("verdict", "COMMAND_FAILED")
+                        .put("resource", resource)
+                        .put("exitCode", commandExitCode));
+        new Failures(terminal()).report(refusal, output.json());
+    }
+
+    private void printPublished(final String resource, final long token, final long sequence) {
         terminal()
                 .print(
                         output.json()

@@ -1,21 +1,15 @@
 package io.fencegate.app.file;
 
-import io.fencegate.app.calls.CallCommand;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.JsonObject;
-import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.StaleFileTokenException;
-import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
-import io.fencegate.core.grant.Ticket;
-import io.fencegate.core.grant.TicketException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,17 +25,19 @@ abstract class StoreCommand implements Callable<Integer> {
     private String name;
 
     @Option(
-            names = "--token",
-            paramLabel = "N",
-            description = "The fencing token. Default: that of $FENCEGATE_TICKET, if the ticket is for NAME.")
-    private String token;
+            names = "--existing",
+            description = "Fail if DIR holds no store yet, as when it is a mount point without its volume.")
+    private boolean mustExist;
 
     StoreCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** Does the command's work; {@code fencingToken} is empty if the user has none for this resource. */
-    abstract void run(FencedFileStore store, String resource, OptionalLong fencingToken) throws IOException;
+    abstract void run(FencedFileStore store, String resource) throws IOException;
+
+    static CommandException neverPublished(final String resource) {
+        return new CommandException(ExitCode.REFUSED, "NO_RECORD: nothing was ever published: resource=" + resource);
+    }
 
     Terminal terminal() {
         return terminal;
@@ -53,7 +49,7 @@ abstract class StoreCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
         }
         try {
-            run(new FencedFileStore(directory), name, token());
+            run(mustExist ? FencedFileStore.existing(directory) : new FencedFileStore(directory), name);
             return ExitCode.DONE.code();
         } catch (final StaleFileTokenException stale) {
             throw new CommandException(
@@ -69,23 +65,6 @@ abstract class StoreCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.USAGE,
                     "cannot use the file store: dir=" + directory + " reason=" + Failures.describe(failure));
-        }
-    }
-
-    private OptionalLong token() {
-        if (token != null) {
-            return OptionalLong.of(Shapes.parseNumber("--token", token));
-        }
-        final String ticket = terminal.environment().get(CallCommand.TICKET_VARIABLE);
-        if (ticket == null) {
-            return OptionalLong.empty();
-        }
-        try {
-            final Grant grant = Ticket.parse(ticket);
-            return grant.resource().equals(name) ? OptionalLong.of(grant.token()) : OptionalLong.empty();
-        } catch (final TicketException invalid) {
-            throw new CommandException(
-                    ExitCode.USAGE, CallCommand.TICKET_VARIABLE + " is invalid: " + invalid.getMessage());
         }
     }
 }

@@ -26,7 +26,7 @@ class GuidePagesTest {
         final String text = Files.readString(DOCS.resolve(page))
                 .replace("~/.local/state", directory.toString())
                 .replace(
-                        "/mnt/shared",
+                        "/mnt/shared/store",
                         Files.createDirectory(directory.resolve("shared")).toString());
         final List<Page.Step> steps = new Page(text).steps();
         try (Shell shell = new Shell(directory)) {

@@ -1,0 +1,82 @@
+package io.fencegate.app.file;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.exec.UserCommand;
+import io.fencegate.client.file.FencedFile;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** A program's standard output, which throws instead of ending if the program fails. The command's thread. */
+final class ProducerOutput extends FilterInputStream {
+    private final Process process;
+
+    /** The program ended with an exit code other than 0. */
+    static final class FailedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final int exitCode;
+
+        FailedException(final int exitCode) {
+            super("CMD failed: exitCode=" + exitCode);
+            this.exitCode = exitCode;
+        }
+
+        int exitCode() {
+            return exitCode;
+        }
+    }
+
+    private ProducerOutput(final Process process, final InputStream output) {
+        super(output);
+        this.process = process;
+    }
+
+    /** Runs a program and publishes its output, unless it fails. Returns the version's sequence. */
+    static long publish(final UserCommand program, final FencedFile file) throws IOException {
+        final Process process = start(program);
+        try (InputStream output = process.getInputStream()) {
+            // When the program exits, the JDK takes this monitor and closes the pipe. That would truncate what a child
+            // of the program, such as a compressor, is still writing.
+            synchronized (output) {
+                return file.put(new ProducerOutput(process, output));
+            }
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static Process start(final UserCommand program) {
+        try {
+            return program.startWithPipedOutput();
+        } catch (final IOException refused) {
+            throw new CommandException(
+                    ExitCode.COMMAND_NOT_EXECUTABLE,
+                    "cannot start CMD, so nothing was published: reason=" + Failures.reason(refused));
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        return checked(super.read());
+    }
+
+    @Override
+    public int read(final byte[] buffer, final int offset, final int length) throws IOException {
+        return checked(super.read(buffer, offset, length));
+    }
+
+    private int checked(final int result) throws IOException {
+        try {
+            if (result < 0 && process.waitFor() != 0) {
+                throw new FailedException(process.exitValue());
+            }
+            return result;
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while CMD was running", interrupted);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.fencegate.app.file;
+
+import io.fencegate.app.calls.CallCommand;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Ticket;
+import io.fencegate.core.grant.TicketException;
+import java.util.OptionalLong;
+import picocli.CommandLine.Option;
+
+/** The fencing token of a file store command. The command's thread. */
+final class TokenOption {
+    @Option(
+            names = "--token",
+            paramLabel = "N",
+            description = "The fencing token. Default: that of $FENCEGATE_TICKET, if the ticket is for NAME.")
+    private String token;
+
+    /** Returns nothing if the user has no token for this resource. */
+    OptionalLong find(final Terminal terminal, final String resource) {
+        if (token != null) {
+            return OptionalLong.of(Shapes.parseNumber("--token", token));
+        }
+        final String ticket = terminal.environment().get(CallCommand.TICKET_VARIABLE);
+        if (ticket == null) {
+            return OptionalLong.empty();
+        }
+        try {
+            final Grant grant = Ticket.parse(ticket);
+            return grant.resource().equals(resource) ? OptionalLong.of(grant.token()) : OptionalLong.empty();
+        } catch (final TicketException invalid) {
+            throw new CommandException(
+                    ExitCode.USAGE, CallCommand.TICKET_VARIABLE + " is invalid: " + invalid.getMessage());
+        }
+    }
+}

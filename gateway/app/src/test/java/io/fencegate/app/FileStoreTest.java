@@ -1,0 +1,144 @@
+package io.fencegate.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands of the file store never replace a good version by accident. */
+@Timeout(120)
+class FileStoreTest {
+    @TempDir
+    private Path directory;
+
+    private Path store;
+
+    @BeforeEach
+    void publishAGoodVersion() throws IOException {
+        store = Files.createDirectory(directory.resolve("store"));
+        assertEquals(0, file("put", "--token", "1", "--", "printf", "good").exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exit 1, 1", "echo half; exit 7, 7", "echo half; kill -9 $$, 137", "exec >&-; exit 3, 3"})
+    void aCommandThatFailsPublishesNothing(final String script, final int exitCode) {
+        final InProcess put = file("put", "--token", "2", "--json", "--", "sh", "-c", script);
+
+        assertEquals(exitCode, put.exitCode(), put.err());
+        assertTrue(put.out().startsWith("{\"verdict\":\"COMMAND_FAILED\""), put.out());
+        assertEquals("good", file("get").out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--, 2, CMD is missing",
+        "true, 2, put -- before a program",
+        "--file /dev/null -- true, 2, not both",
+        "--keep 0 -- true, 2, --keep 0",
+        "-- ./no-such-program, 127, CMD was not found",
+        "-- /dev/null, 126, CMD is not executable"
+    })
+    void aMistakenPutDoesNotEvenRaiseTheFence(final String arguments, final int exitCode, final String message) {
+        final InProcess put = file("put", ("--token 2 " + arguments).split(" "));
+
+        assertEquals(exitCode, put.exitCode(), put.err());
+        assertTrue(put.err().contains(message), put.err());
+        assertEquals("good", file("get", "--token", "1").out());
+    }
+
+    @Test
+    void aStaleHolderDoesNotRunItsCommand() {
+        final Path ran = directory.resolve("ran");
+        file("get", "--token", "2");
+
+        assertEquals(
+                1, file("put", "--token", "1", "--", "touch", ran.toString()).exitCode());
+        assertTrue(Files.notExists(ran));
+    }
+
+    /** The child writes once its parent is gone. The parent first waits for the draft, which shows that put is reading. */
+    @Test
+    void outputThatAChildWritesAfterTheCommandHasExitedIsPublishedToo() {
+        final String script = """
+                until [ -e "$0"/*/staging-*/draft ]; do :; done
+                (while kill -0 $$ 2>/dev/null; do :; done; seq 200000) &
+                """;
+
+        assertEquals(
+                0,
+                file("put", "--token", "1", "--", "bash", "-c", script, store.toString())
+                        .exitCode());
+        assertEquals(200_000, file("get").out().lines().count());
+    }
+
+    @Test
+    void keptVersionsCanBeListedAndPrinted() {
+        file("put", "--token", "2", "--keep", "2", "--", "echo", "--json", "--");
+        file("put", "--token", "2");
+
+        assertEquals(
+                "version=2-1 bytes=10\nversion=2-2 bytes=0\n",
+                file("versions").out().replaceAll(" modified=\\S+", ""));
+        final String json = file("versions", "--json").out();
+        assertTrue(
+                json.contains("\"version\":\"2-1\",\"token\":2,\"tokenText\":\"2\",\"sequence\":1,\"bytes\":10,"),
+                json);
+        assertEquals("--json --\n", file("get", "--version", "2-1").out());
+        assertEquals(1, file("get", "--version", "1-1").exitCode());
+        assertEquals(2, file("get", "--version", "2").exitCode());
+    }
+
+    @Test
+    void anEmptyDirectoryIsNoExistingStore() throws IOException {
+        assertEquals("good", file("get", "--existing").out());
+        store = Files.createDirectory(directory.resolve("empty"));
+
+        assertEquals(2, file("put", "--token", "1", "--existing").exitCode());
+        assertEquals(2, file("versions", "--existing").exitCode());
+        assertEquals(1, file("versions").exitCode());
+    }
+
+    @Test
+    void aMountPointThatHasLostItsVolumeRefusesAStaleToken() throws Exception {
+        final String point =
+                Files.createDirectory(directory.resolve("mount point")).toString();
+        final Process probe = new ProcessBuilder("sh", "-c", "unshare -m mount -t tmpfs volume \"$0\"", point).start();
+        assumeTrue(probe.waitFor() == 0, "SKIPPED: nothing can be mounted here");
+        final String script = """
+                mount -t tmpfs volume "$0" && "$@" --token 2 -- echo new && umount "$0" && "$@" --token 1 -- echo stale
+                """;
+
+        try (Spawned puts = Spawned.startUnder(
+                List.of("unshare", "-m", "sh", "-c", script, point),
+                System.getProperty("java.class.path"),
+                directory,
+                Map.of("XDG_STATE_HOME", directory.toString()),
+                "file",
+                "put",
+                point,
+                "report")) {
+            assertEquals("PUBLISHED resource=report token=2 sequence=1", puts.line(), puts.err());
+            assertNull(puts.line());
+            assertEquals(2, puts.awaitExit());
+            assertTrue(puts.err().contains("the store's volume is not mounted"), puts.err());
+        }
+    }
+
+    private InProcess file(final String command, final String... arguments) {
+        return InProcess.run(Stream.concat(Stream.of("file", command, store.toString(), "report"), Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+}
