@@ -4,56 +4,109 @@ import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.IssuerRecord;
 import io.fencegate.core.grant.Grant;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.LockInternals;
+import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
+import org.apache.curator.utils.ZKPaths;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.data.Stat;
 
-/** One attempt to hold one lock. All but {@link #isHeld()} and {@link #grant()} runs on one thread. */
+/**
+ * One attempt to hold one lock: an ephemeral node in the queue of Curator's {@code InterProcessMutex}. That class itself is
+ * not used, because it leaves a watcher behind whenever it stops waiting.
+ *
+ * <p>All but {@link #isHeld()} and {@link #grant()} runs on one thread.
+ */
 final class ZooKeeperLock implements ExternalLock, Watcher {
+    private static final String NODE_PREFIX = "lock-";
+    private static final StandardLockInternalsDriver DRIVER = new StandardLockInternalsDriver();
+
     private final CuratorFramework curator;
     private final String path;
-    private final Mutex mutex;
+    private String node;
     private volatile Grant grant;
     private volatile boolean isLost;
 
-    /** Curator shows the lock's node only to subclasses. */
-    private static final class Mutex extends InterProcessMutex {
-        Mutex(final CuratorFramework curator, final String path) {
-            super(curator, path);
-        }
-
-        String node() {
-            return getLockPath();
-        }
+    /** How an attempt ended. */
+    enum Outcome {
+        HELD,
+        TAKEN,
+        /** Its own node, or the parent in which it was to be created, was deleted. */
+        LOST
     }
 
     ZooKeeperLock(final CuratorFramework curator, final String path) {
         this.curator = curator;
         this.path = path;
-        mutex = new Mutex(curator, path);
     }
 
-    boolean acquire(final boolean mayWait) throws IOException, InterruptedException {
+    Outcome acquire(final String resource, final IssuerRecord record, final boolean mayWait)
+            throws IOException, InterruptedException {
         return CuratorCall.run(path, () -> {
-            if (!mayWait) {
-                return mutex.acquire(0, TimeUnit.MILLISECONDS);
+            try {
+                node = DRIVER.createsTheLock(curator, ZKPaths.makePath(path, NODE_PREFIX), null);
+                final Outcome outcome = awaitTurn(mayWait);
+                if (outcome == Outcome.HELD) {
+                    // Unlike checkExists, this sets no watcher on a node that is already gone.
+                    final Stat stat = new Stat();
+                    curator.getData().storingStatIn(stat).usingWatcher(this).forPath(node);
+                    grant = record.grant(resource, stat.getCzxid());
+                }
+                return outcome;
+            } catch (final KeeperException.NoNodeException deleted) {
+                return Outcome.LOST;
             }
-            mutex.acquire();
-            return true;
         });
     }
 
-    /** Reads the zxid of the acquired lock, and watches its node. Returns false if that is already gone. */
-    boolean confirm(final String resource, final IssuerRecord record) throws IOException, InterruptedException {
-        final Stat node = CuratorCall.run(
-                path, () -> curator.checkExists().usingWatcher(this).forPath(mutex.node()));
-        if (node != null) {
-            grant = record.grant(resource, node.getCzxid());
+    private Outcome awaitTurn(final boolean mayWait) throws Exception {
+        while (true) {
+            final List<String> queue = LockInternals.getSortedChildren(curator, path, NODE_PREFIX, DRIVER);
+            final int position = queue.indexOf(ZKPaths.getNodeFromPath(node));
+            if (position <= 0) {
+                return position == 0 ? Outcome.HELD : Outcome.LOST;
+            }
+            if (!mayWait) {
+                return Outcome.TAKEN;
+            }
+            awaitChange(ZKPaths.makePath(path, queue.get(position - 1)));
         }
-        return node != null;
+    }
+
+    /** Waits until a node or the connection changes. Only a change of the node removes the watcher by itself. */
+    private void awaitChange(final String previous) throws Exception {
+        final BlockingQueue<WatchedEvent> events = new ArrayBlockingQueue<>(1);
+        final Watcher watcher = events::offer;
+        boolean isWatching = true;
+        try {
+            curator.getData().usingWatcher(watcher).forPath(previous);
+            isWatching = events.take().getType() == Event.EventType.None;
+        } catch (final KeeperException.NoNodeException released) {
+            isWatching = false;
+        } finally {
+            if (isWatching) {
+                remove(watcher, previous);
+            }
+        }
+    }
+
+    private void remove(final Watcher watcher, final String watched) {
+        try {
+            curator.watchers()
+                    .remove(watcher)
+                    .ofType(WatcherType.Data)
+                    .locally()
+                    .quietly()
+                    .inBackground()
+                    .forPath(watched);
+        } catch (final Exception ignored) {
+            // The client is closed, and has no watchers any more.
+        }
     }
 
     /** Every event means that the node has changed or the connection was interrupted, except the one for a connection. */
@@ -80,8 +133,8 @@ final class ZooKeeperLock implements ExternalLock, Watcher {
     public void close() {
         isLost = true;
         try {
-            if (mutex.isOwnedByCurrentThread()) {
-                mutex.release();
+            if (node != null) {
+                curator.delete().guaranteed().forPath(node);
             }
         } catch (final Exception ignored) {
             // Curator keeps trying to delete the node, which otherwise ends with the session.

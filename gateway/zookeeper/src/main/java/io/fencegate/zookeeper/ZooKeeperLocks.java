@@ -24,7 +24,7 @@ import org.apache.zookeeper.KeeperException;
  * }
  * }</pre>
  *
- * <p>A lock is Curator's {@code InterProcessMutex} on {@code ROOT/locks/NAME}. It outlives a silent holder by the session
+ * <p>A lock excludes Curator's {@code InterProcessMutex} on {@code ROOT/locks/NAME}. It outlives a silent holder by the session
  * timeout, so the lock's TTL is ignored. It counts as lost as soon as the connection to ZooKeeper is.
  *
  * <p>Thread-safe.
@@ -65,10 +65,11 @@ public final class ZooKeeperLocks implements LockService {
                     new ZooKeeperLock(curator, ZKPaths.makePath(root, "locks", LockNames.encode(name)));
             boolean isGranted = false;
             try {
-                if (!lock.acquire(mayWait)) {
+                final ZooKeeperLock.Outcome outcome = lock.acquire(name, record, mayWait);
+                if (outcome == ZooKeeperLock.Outcome.TAKEN) {
                     return Optional.empty();
                 }
-                isGranted = lock.confirm(name, record) && record.equals(record());
+                isGranted = outcome == ZooKeeperLock.Outcome.HELD && record.equals(record());
             } finally {
                 if (!isGranted) {
                     lock.close();

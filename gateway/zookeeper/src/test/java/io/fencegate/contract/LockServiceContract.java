@@ -14,6 +14,7 @@ import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.error.WrongIssuerException;
+import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
@@ -25,10 +26,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +70,12 @@ public abstract class LockServiceContract {
 
     /** Deletes the keys below a path, as an operator would. */
     protected abstract void deleteBelow(String path) throws Exception;
+
+    /** Counts what this test's locks below a root use in the server and its clients: keys, leases and watches. */
+    protected abstract Map<String, Integer> usage(String rootPath) throws Exception;
+
+    /** {@return the {@link #usage} of one held lock} */
+    protected abstract Map<String, Integer> usageOfOneHolder();
 
     /** Closes the clients of {@link #newService}. */
     protected abstract void closeClients();
@@ -137,6 +148,27 @@ public abstract class LockServiceContract {
         }
         assertTrue(waiter.get() > first);
         assertTrue(other.tryLock(), "no abandoned wait is left in the queue");
+    }
+
+    /** The interrupts come ever later, so they meet the steps of an acquire as well as its wait. */
+    @Test
+    void failedAndAbandonedAcquiresLeaveNothingBehind() throws Exception {
+        final Duration longTtl = Duration.ofHours(1);
+        final LockService service = newService(root);
+        try (ExternalLock held = service.acquire("orders", longTtl, false).orElseThrow()) {
+            for (int attempt = 0; attempt < 40; attempt++) {
+                assertTrue(service.acquire("orders", longTtl, false).isEmpty());
+
+                final Thread waiter = new Thread(new FutureTask<>(() -> service.acquire("orders", longTtl, true)));
+                waiter.start();
+                LockSupport.parkNanos(attempt * attempt * 30_000L);
+                waiter.interrupt();
+                waiter.join();
+            }
+
+            assertEventually(usageOfOneHolder(), () -> usage(root));
+            assertTrue(held.isHeld());
+        }
     }
 
     @Test
@@ -220,6 +252,17 @@ public abstract class LockServiceContract {
                 .getMessage();
 
         assertTrue(message.contains(root + "/issuer must be NAME or NAME+OFFSET"), message);
+    }
+
+    /** Fails with the last value if it has not become the expected one within 40 s. */
+    protected static <T> void assertEventually(final T expected, final Callable<T> actual) throws Exception {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+        T value = actual.call();
+        while (!expected.equals(value) && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            value = actual.call();
+        }
+        assertEquals(expected, value);
     }
 
     private FencedLock lock(final String name) {

@@ -1,21 +1,33 @@
 package io.fencegate.zookeeper;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
 import io.fencegate.contract.LockServiceContract;
 import io.fencegate.contract.PausedHolder;
 import io.fencegate.core.grant.Issuer;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** The contract, against a ZooKeeper server in this process. */
 class ZooKeeperLocksTest extends LockServiceContract {
@@ -46,6 +58,27 @@ class ZooKeeperLocksTest extends LockServiceContract {
     @AfterAll
     static void stopServer() throws IOException {
         server.close();
+    }
+
+    @Test
+    void aLockAndCuratorsMutexExcludeEachOtherInANamespace() throws Exception {
+        final CuratorFramework curator = newClient().usingNamespace("application");
+        final LockService service = new ZooKeeperLocks(curator, "/mixed");
+        final InterProcessMutex mutex = new InterProcessMutex(newClient(), "/application/mixed/locks/orders");
+        mutex.acquire();
+        assertTrue(service.acquire("orders", TTL, false).isEmpty());
+        final FutureTask<Optional<ExternalLock>> abandoned =
+                new FutureTask<>(() -> service.acquire("orders", TTL, true));
+        new Thread(abandoned).start();
+        assertEventually(Map.of("nodes", 2, "watchers", 1), () -> usage("/application/mixed"));
+        abandoned.cancel(true);
+        assertEventually(Map.of("nodes", 1, "watchers", 0), () -> usage("/application/mixed"));
+        mutex.release();
+
+        try (ExternalLock held = service.acquire("orders", TTL, true).orElseThrow()) {
+            assertFalse(mutex.acquire(0, TimeUnit.SECONDS));
+            assertTrue(held.isHeld());
+        }
     }
 
     @Override
@@ -85,6 +118,31 @@ class ZooKeeperLocksTest extends LockServiceContract {
     }
 
     @Override
+    protected Map<String, Integer> usage(final String rootPath) throws Exception {
+        int watchers = 0;
+        for (final CuratorFramework curator : clients) {
+            final Object manager =
+                    call(ZooKeeper.class, curator.getZookeeperClient().getZooKeeper(), "getWatchManager");
+            for (final String kind : List.of("getDataWatches", "getExistWatches")) {
+                final Map<?, ?> byPath = (Map<?, ?>) call(manager.getClass(), manager, kind);
+                synchronized (byPath) {
+                    watchers += byPath.entrySet().stream()
+                            .filter(path -> path.getKey().toString().startsWith(rootPath))
+                            .mapToInt(path -> ((Set<?>) path.getValue()).size())
+                            .sum();
+                }
+            }
+        }
+        final List<String> nodes = clients.get(0).getChildren().forPath(rootPath + "/locks/orders");
+        return Map.of("nodes", nodes.size(), "watchers", watchers);
+    }
+
+    @Override
+    protected Map<String, Integer> usageOfOneHolder() {
+        return Map.of("nodes", 1, "watchers", 1);
+    }
+
+    @Override
     protected void closeClients() {
         clients.forEach(CuratorFramework::close);
         clients.clear();
@@ -94,6 +152,14 @@ class ZooKeeperLocksTest extends LockServiceContract {
         final CuratorFramework curator = connect(address());
         clients.add(curator);
         return curator;
+    }
+
+    /** ZooKeeper's client has no public way to count its watchers. */
+    private static Object call(final Class<?> type, final Object target, final String name)
+            throws ReflectiveOperationException {
+        final Method method = type.getDeclaredMethod(name);
+        method.setAccessible(true);
+        return method.invoke(target);
     }
 
     private static CuratorFramework connect(final String address) {
