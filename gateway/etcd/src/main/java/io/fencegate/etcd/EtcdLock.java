@@ -3,12 +3,14 @@ package io.fencegate.etcd;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.common.exception.ClosedClientException;
+import io.etcd.jetcd.common.exception.ErrorCode;
+import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.lease.LeaseGrantResponse;
+import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
-import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.CloseableClient;
 import io.etcd.jetcd.support.Observers;
 import io.fencegate.client.external.ExternalLock;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * <p>All but {@link #isHeld()} and {@link #grant()} runs on one thread.
  */
 final class EtcdLock implements ExternalLock {
-    /** A waiter also looks this often, in case a watch was lost with its connection. */
+    /** A waiter also looks this often, so that it fails if etcd does. */
     private static final long RECHECK_SECONDS = 5;
 
     private final Semaphore changes = new Semaphore(0);
@@ -38,7 +41,7 @@ final class EtcdLock implements ExternalLock {
     private final ByteSequence key;
     private final long leaseId;
     private final CloseableClient keepAlive;
-    private Watch.Watcher ownWatch;
+    private volatile DeletionWatch ownWatch;
     private volatile Grant grant;
     private volatile long deadlineNs;
     private volatile boolean isLost;
@@ -56,15 +59,28 @@ final class EtcdLock implements ExternalLock {
         this.prefix = ByteSequence.from(prefix, StandardCharsets.UTF_8);
         leaseId = lease.getID();
         key = ByteSequence.from(prefix + Long.toHexString(leaseId), StandardCharsets.UTF_8);
-        onRenewed(lease.getTTL());
-        keepAlive =
-                etcd.getLeaseClient().keepAlive(leaseId, Observers.observer(response -> onRenewed(response.getTTL())));
+        deadlineNs = deadlineAfter(lease.getTTL());
+        keepAlive = etcd.getLeaseClient()
+                .keepAlive(
+                        leaseId,
+                        Observers.<LeaseKeepAliveResponse>builder()
+                                .onNext(this::onRenewed)
+                                .onError(this::onRenewalFailed)
+                                .onCompleted(this::onLost)
+                                .build());
     }
 
     static EtcdLock create(final Client etcd, final String prefix, final Duration ttl)
             throws IOException, InterruptedException {
         final long seconds = ttl.plusSeconds(1).minusNanos(1).toSeconds();
-        return new EtcdLock(etcd, prefix, EtcdCall.await(etcd.getLeaseClient().grant(seconds)));
+        final CompletableFuture<LeaseGrantResponse> lease =
+                etcd.getLeaseClient().grant(seconds);
+        try {
+            return new EtcdLock(etcd, prefix, EtcdCall.await(lease.copy()));
+        } catch (final IOException | InterruptedException abandoned) {
+            lease.thenAccept(late -> etcd.getLeaseClient().revoke(late.getID()));
+            throw abandoned;
+        }
     }
 
     Outcome acquire(final String resource, final IssuerRecord record, final boolean mayWait)
@@ -76,7 +92,7 @@ final class EtcdLock implements ExternalLock {
                                 PutOption.builder().withLeaseId(leaseId).build()))
                 .getHeader()
                 .getRevision();
-        ownWatch = watchDeletion(key, revision, this::onLost);
+        ownWatch = DeletionWatch.start(etcd, key, revision, this::onLost);
         while (true) {
             final GetResponse queue = ownAndPrevious(revision);
             final List<KeyValue> keys = queue.getKvs();
@@ -90,8 +106,8 @@ final class EtcdLock implements ExternalLock {
             if (!mayWait) {
                 return Outcome.TAKEN;
             }
-            final Watch.Watcher previous =
-                    watchDeletion(keys.get(1).getKey(), queue.getHeader().getRevision(), changes::release);
+            final DeletionWatch previous = DeletionWatch.start(
+                    etcd, keys.get(1).getKey(), queue.getHeader().getRevision(), changes::release);
             try (previous) {
                 if (changes.tryAcquire(RECHECK_SECONDS, TimeUnit.SECONDS)) {
                     changes.drainPermits();
@@ -113,23 +129,34 @@ final class EtcdLock implements ExternalLock {
                                 .build()));
     }
 
-    private Watch.Watcher watchDeletion(final ByteSequence watched, final long after, final Runnable action) {
-        return etcd.getWatchClient()
-                .watch(
-                        watched,
-                        WatchOption.builder()
-                                .withRevision(after + 1)
-                                .withNoPut(true)
-                                .build(),
-                        response -> {
-                            if (!response.getEvents().isEmpty()) {
-                                action.run();
-                            }
-                        });
+    /** A lease outlives the deletion of its key, so a renewal counts only once a read has found the key. */
+    private void onRenewed(final LeaseKeepAliveResponse renewal) {
+        final long renewedNs = deadlineAfter(renewal.getTTL());
+        final DeletionWatch watch = ownWatch;
+        if (watch == null) {
+            extendTo(renewedNs);
+        } else {
+            watch.confirm(() -> extendTo(renewedNs));
+        }
     }
 
-    private void onRenewed(final long ttlSeconds) {
-        deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ttlSeconds);
+    /** After any other error, jetcd renews again; the deadline limits how long that may take. */
+    private void onRenewalFailed(final Throwable failure) {
+        if (failure instanceof ClosedClientException
+                || failure instanceof EtcdException refusal && refusal.getErrorCode() == ErrorCode.NOT_FOUND) {
+            onLost();
+        }
+    }
+
+    /** Reads can complete out of order. */
+    private synchronized void extendTo(final long renewedNs) {
+        if (renewedNs - deadlineNs > 0) {
+            deadlineNs = renewedNs;
+        }
+    }
+
+    private static long deadlineAfter(final long ttlSeconds) {
+        return System.nanoTime() + TimeUnit.SECONDS.toNanos(ttlSeconds);
     }
 
     private void onLost() {

@@ -1,34 +1,51 @@
 package io.fencegate.etcd;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
 import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
+import io.fencegate.client.external.ExternalLock;
 import io.fencegate.client.external.LockService;
 import io.fencegate.contract.LockServiceContract;
 import io.fencegate.contract.PausedHolder;
 import io.fencegate.core.grant.Issuer;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, against the {@code etcd} on the path. Without one it is skipped. */
 class EtcdLocksTest extends LockServiceContract {
+    private static final GetOption PREFIX = GetOption.builder().isPrefix(true).build();
+    private static final String WATCHERS = "etcd_debugging_mvcc_watcher_total";
+
     @TempDir
     private static Path directory;
 
+    private static ProcessBuilder command;
     private static Process server;
     private static String address;
 
@@ -57,7 +74,7 @@ class EtcdLocksTest extends LockServiceContract {
             peers = "http://127.0.0.1:" + other.getLocalPort();
         }
         final Path data = Files.createTempDirectory(directory, "etcd");
-        server = new ProcessBuilder(
+        command = new ProcessBuilder(
                         "etcd",
                         "--data-dir=" + data.resolve("data"),
                         "--listen-client-urls=" + address,
@@ -66,8 +83,12 @@ class EtcdLocksTest extends LockServiceContract {
                         "--initial-advertise-peer-urls=" + peers,
                         "--initial-cluster=default=" + peers)
                 .redirectErrorStream(true)
-                .redirectOutput(data.resolve("log").toFile())
-                .start();
+                .redirectOutput(data.resolve("log").toFile());
+        launch();
+    }
+
+    private static void launch() throws Exception {
+        server = command.start();
         try (Client etcd = Client.builder().endpoints(address).build()) {
             etcd.getKVClient().get(bytes("ready")).get(1, TimeUnit.MINUTES);
         }
@@ -78,6 +99,57 @@ class EtcdLocksTest extends LockServiceContract {
         if (server != null) {
             server.destroyForcibly().waitFor();
         }
+    }
+
+    /** No renewal is due during this test, so only a watch can report the deletion. */
+    @Test
+    void watchesOutliveACompactionAndARestart() throws Exception {
+        final Duration ttl = Duration.ofHours(1);
+        final LockService service = newService("/compacted");
+        final KV store = newClient().getKVClient();
+        final FutureTask<Optional<ExternalLock>> waiter = new FutureTask<>(() -> service.acquire("orders", ttl, true));
+        try (ExternalLock held = service.acquire("orders", ttl, false).orElseThrow()) {
+            final ByteSequence key = store.get(bytes("/compacted/locks/"), PREFIX)
+                    .get()
+                    .getKvs()
+                    .get(0)
+                    .getKey();
+            new Thread(waiter).start();
+            assertEventually(3, () -> metric(WATCHERS));
+            store.put(bytes("other"), bytes("1")).get();
+            store.put(bytes("other"), bytes("2")).get();
+            store.compact(store.put(bytes("other"), bytes("3"))
+                            .get()
+                            .getHeader()
+                            .getRevision())
+                    .get();
+
+            stopServer();
+            launch();
+
+            assertEventually(3, () -> metric(WATCHERS));
+            assertTrue(held.isHeld());
+            store.delete(key).get();
+            assertEventually(false, held::isHeld);
+            waiter.get().orElseThrow().close();
+        } finally {
+            waiter.cancel(true);
+        }
+    }
+
+    @Test
+    void aLockIsLostWhenItsClientIsClosed() throws Exception {
+        final Client etcd = newClient();
+        final ExternalLock held = new EtcdLocks(etcd, "/closed")
+                .acquire("orders", Duration.ofHours(1), false)
+                .orElseThrow();
+
+        etcd.close();
+
+        assertFalse(held.isHeld());
+        held.close();
+        // Its lease would be counted by other tests.
+        rebuildServer();
     }
 
     @Override
@@ -120,6 +192,22 @@ class EtcdLocksTest extends LockServiceContract {
     }
 
     @Override
+    protected Map<String, Integer> usage(final String rootPath) throws Exception {
+        final int keys = clients.get(0)
+                .getKVClient()
+                .get(bytes(rootPath + "/locks/"), PREFIX)
+                .get()
+                .getKvs()
+                .size();
+        return Map.of("keys", keys, "leases", leases(), "watchers", metric(WATCHERS));
+    }
+
+    @Override
+    protected Map<String, Integer> usageOfOneHolder() {
+        return Map.of("keys", 1, "leases", 1, "watchers", 1);
+    }
+
+    @Override
     protected void closeClients() {
         clients.forEach(Client::close);
         clients.clear();
@@ -129,6 +217,28 @@ class EtcdLocksTest extends LockServiceContract {
         final Client etcd = Client.builder().endpoints(address).build();
         clients.add(etcd);
         return etcd;
+    }
+
+    /** jetcd cannot list leases. */
+    private static int leases() throws IOException {
+        final URLConnection request =
+                URI.create(address + "/v3/lease/leases").toURL().openConnection();
+        request.setDoOutput(true);
+        request.getOutputStream().write("{}".getBytes(StandardCharsets.UTF_8));
+        try (InputStream response = request.getInputStream()) {
+            return new String(response.readAllBytes(), StandardCharsets.UTF_8).split("\"ID\"").length - 1;
+        }
+    }
+
+    private static int metric(final String name) throws IOException {
+        try (InputStream metrics = URI.create(address + "/metrics").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name + " "))
+                    .map(line -> Integer.parseInt(line.substring(name.length() + 1)))
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     private static ServerSocket freePort() throws IOException {
