@@ -1,9 +1,9 @@
 package io.fencegate.app.launch;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
@@ -24,7 +24,7 @@ public final class Assembly implements AutoCloseable {
     }
 
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
-    private final List<Runnable> checks = new ArrayList<>();
+    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
     private final BooleanSupplier isOver;
 
     /**
@@ -55,7 +55,7 @@ public final class Assembly implements AutoCloseable {
         checks.add(check);
     }
 
-    /** Checks the launched parts. Call it regularly while they serve. */
+    /** Checks the launched parts. Call it regularly while they serve; any thread may. */
     public void checkParts() {
         checks.forEach(Runnable::run);
     }

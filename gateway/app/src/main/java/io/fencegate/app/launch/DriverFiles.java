@@ -2,40 +2,41 @@ package io.fencegate.app.launch;
 
 import io.aeron.CncFileDescriptor;
 import io.fencegate.app.cli.ExitCode;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Stops a server whose media driver's files have been deleted. The driver would go on with its mappings and report nothing,
  * but no client could find it, and it could not create the buffers of a new connection.
  *
- * <p>The main thread.
+ * <p>Any thread.
  */
 public final class DriverFiles {
-    private static final List<String> REQUIRED = List.of(CncFileDescriptor.CNC_FILE, "publications", "images");
-    private static final Object MISSING = new Object();
+    private static final String DELETED = "the media driver's shared memory was deleted";
 
-    private final Map<Path, Object> fileKeys = new LinkedHashMap<>();
+    private final List<Path> files;
+    private final BooleanSupplier isRunning;
     private final String cause;
 
-    private DriverFiles(final Path aeronDirectory, final String cause) {
+    private DriverFiles(final Path aeronDirectory, final BooleanSupplier isRunning, final String cause) {
+        this.files = Stream.of(CncFileDescriptor.CNC_FILE, "publications", "images")
+                .map(aeronDirectory::resolve)
+                .toList();
+        this.isRunning = isRunning;
         this.cause = cause;
-        for (final String name : REQUIRED) {
-            final Path file = aeronDirectory.resolve(name);
-            fileKeys.put(file, fileKey(file, MISSING));
-        }
     }
 
     /** Watches a driver that this process has just launched. */
     static void watchOwn(final Path aeronDirectory, final Assembly assembly) {
-        assembly.addCheck(new DriverFiles(aeronDirectory, "the media driver's shared memory was deleted")::check);
+        watchOwn(aeronDirectory, () -> true, assembly);
+    }
+
+    /** Watches a driver that this process may restart, which deletes its files for that time. */
+    static void watchOwn(final Path aeronDirectory, final BooleanSupplier isRunning, final Assembly assembly) {
+        assembly.addCheck(new DriverFiles(aeronDirectory, isRunning, DELETED)::check);
     }
 
     /**
@@ -45,31 +46,21 @@ public final class DriverFiles {
      * @param assembly that runs the check
      */
     public static void watchShared(final Path aeronDirectory, final Assembly assembly) {
-        assembly.addCheck(
-                new DriverFiles(aeronDirectory, "the media driver stopped, or its shared memory was deleted")::check);
+        final String cause = "the media driver stopped, or its shared memory was deleted";
+        assembly.addCheck(new DriverFiles(aeronDirectory, () -> true, cause)::check);
     }
 
     /** An orderly close would need the driver, so the process halts, and the next start recovers. */
     private void check() {
-        fileKeys.forEach((file, expected) -> {
-            final Object found = fileKey(file, expected);
-            if (found == MISSING || !Objects.equals(found, expected)) {
+        for (final Path file : files) {
+            // The second look rules out a restart that ended after the first.
+            if (Files.notExists(file) && isRunning.getAsBoolean() && Files.notExists(file)) {
                 FailStop.stop(
                         ExitCode.LOST,
                         cause + ": file=" + file + "; restart the server. If this followed a logout, run it as a"
                                 + " system user, set RemoveIPC=no in logind.conf, or change memory.directory;",
                         null);
             }
-        });
-    }
-
-    private static Object fileKey(final Path file, final Object ifUnknown) {
-        try {
-            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-        } catch (final NoSuchFileException deleted) {
-            return MISSING;
-        } catch (final IOException unknown) {
-            return ifUnknown;
         }
     }
 }

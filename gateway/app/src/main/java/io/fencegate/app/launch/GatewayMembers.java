@@ -125,9 +125,10 @@ public final class GatewayMembers {
             final Credentials credentials = Admissions.ofGateway(configuration, terminal);
             final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
-            members.add(assembly.add(launch(id, aeronDirectory, gateway, floor)));
+            final GatewayMember member = assembly.add(launch(id, aeronDirectory, gateway, floor, assembly));
+            members.add(member);
             SharedMemory.protect(aeronDirectory);
-            DriverFiles.watchOwn(aeronDirectory, assembly);
+            DriverFiles.watchOwn(aeronDirectory, () -> member.state() != NodeState.WAITING, assembly);
         }
         if (members.size() == 1) {
             awaitReady(members.get(0), assembly);
@@ -143,13 +144,17 @@ public final class GatewayMembers {
     }
 
     private GatewayMember launch(
-            final int id, final Path aeronDirectory, final GatewayConfig gateway, final Floor floor) {
+            final int id,
+            final Path aeronDirectory,
+            final GatewayConfig gateway,
+            final Floor floor,
+            final Assembly assembly) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
             final MemberConfig config = MemberConfig.of(id, addresses, own, aeronDirectory)
                     .withGateway(gateway)
                     .withFloor(floor);
-            return GatewayMember.launch(settings.apply(config), new Listener());
+            return GatewayMember.launch(settings.apply(config), new Listener(assembly));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
@@ -212,9 +217,11 @@ public final class GatewayMembers {
     }
 
     /** Ends the process when a member fails, and prints its notices. */
-    private static final class Listener implements NodeListener {
+    private record Listener(Assembly assembly) implements NodeListener {
         @Override
         public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
+            // Without its shared memory, a member can fail in a way that looks like a wrong configuration.
+            assembly.checkParts();
             final ExitCode exitCode = switch (reason) {
                 case CONFIGURATION -> ExitCode.USAGE;
                 case DIRECTORY_OUTDATED, FILE_DAMAGED -> ExitCode.VIOLATION;
