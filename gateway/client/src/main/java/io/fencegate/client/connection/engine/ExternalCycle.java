@@ -86,7 +86,7 @@ final class ExternalCycle implements LockCycle {
         return State.OPENING;
     }
 
-    /** If the lock is lost before the fence is raised, the waiter is left without a result, and so gets another cycle. */
+    /** A waiter whose lock is lost or passed by reclaims is left without a result, and so gets another cycle. */
     private State pollOpen(final long nowNs) {
         if (waiter.result.isDone() || !tenure.isKept()) {
             return release();
@@ -98,7 +98,9 @@ final class ExternalCycle implements LockCycle {
         if (refusal == null && nowNs - openedNs <= loop.timeoutNs()) {
             return state;
         }
-        fail(refusal == null ? loop.timedOut("gateway", name) : refusal);
+        if (!waiter.mayRetryAfter(refusal)) {
+            fail(refusal == null ? loop.timedOut("gateway", name) : refusal);
+        }
         return release();
     }
 

@@ -193,10 +193,13 @@ final class LeaseCycle implements LockCycle {
         }
         final FencegateException refusal = tenure.stopCause();
         if (refusal instanceof FencedException stale && stale.fenceToken() != 0 && fenced == null) {
-            return offerHeal(stale);
+            // Without a seal key there is no proof to heal with.
+            return stale.proof() == 0 && waiter.mayRetryAfter(stale) ? State.RELEASE : offerHeal(stale);
         }
         if (refusal != null) {
-            fail(refusal);
+            if (!waiter.mayRetryAfter(refusal)) {
+                fail(refusal);
+            }
             return State.RELEASE;
         }
         if (tenure.tryBegin(waiter)) {

@@ -1,6 +1,8 @@
 package io.fencegate.client.connection.engine;
 
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.StaleTokenException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,11 +23,28 @@ final class Waiter {
     /** Set before a null result that is due to an unreachable server, and not to another holder. */
     NotReachableException outage;
 
+    private long floorSeen;
+
     Waiter(final LockRequest request, final boolean mayWait) {
         this.thread = request.isReentrant() ? Thread.currentThread() : null;
         this.request = request;
         this.ttl = request.ttl();
         this.isTry = !mayWait;
         this.mayWait = mayWait;
+    }
+
+    /**
+     * Returns whether a new grant may succeed where this one was refused, because reclaims raised the gateway's floor
+     * after its token was issued. If a later token is not above that floor either, the floor has another cause.
+     */
+    boolean mayRetryAfter(final FencegateException refusal) {
+        if (refusal instanceof StaleTokenException stale
+                && stale.fenceToken() != 0
+                && stale.fenceClientId() == 0
+                && stale.ourToken() > floorSeen) {
+            floorSeen = stale.fenceToken();
+            return true;
+        }
+        return false;
     }
 }
