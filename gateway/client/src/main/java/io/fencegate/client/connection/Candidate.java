@@ -1,24 +1,21 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.Participants.Participant;
 import io.fencegate.client.connection.engine.Callbacks;
 import io.fencegate.client.connection.engine.ClientLoop;
 import io.fencegate.client.error.LockLostException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A participant in a {@link LeaderElection}. Any thread or callback may call its methods. */
 public final class Candidate implements AutoCloseable {
-    private static final long CLOSE_TIMEOUT_S = 3;
     private static final long RETRY_MS = 1_000;
 
-    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final FencedLock lock;
     private final ClientLoop loop;
     private final LeaderListener listener;
-    private final Set<Candidate> candidates;
-    private final Thread thread;
+    private final Participants participants;
+    private final Participant participant;
     private volatile Round round;
     private volatile boolean isClosed;
 
@@ -26,12 +23,12 @@ public final class Candidate implements AutoCloseable {
             final FencedLock lock,
             final ClientLoop loop,
             final LeaderListener listener,
-            final Set<Candidate> candidates) {
+            final Participants participants) {
         this.lock = lock;
         this.loop = loop;
         this.listener = listener;
-        this.candidates = candidates;
-        this.thread = new Thread(this::run, "fencegate-candidate-" + lock.name());
+        this.participants = participants;
+        this.participant = new Participant(new Thread(this::run, "fencegate-candidate-" + lock.name()), this::stop);
     }
 
     /** {@return whether this candidate is the leader, by this process's clock} */
@@ -54,24 +51,13 @@ public final class Candidate implements AutoCloseable {
     /** Leaves the election. The lease is released once the callbacks return; this waits up to 3 s for that. */
     @Override
     public void close() {
-        closeAll(List.of(this));
-    }
-
-    static void closeAll(final List<Candidate> all) {
-        all.forEach(Candidate::stop);
-        final CompletableFuture<?>[] others = all.stream()
-                .filter(candidate -> candidate.thread != Thread.currentThread())
-                .map(candidate -> candidate.stopped)
-                .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(others)
-                .completeOnTimeout(null, CLOSE_TIMEOUT_S, TimeUnit.SECONDS)
-                .join();
+        Participants.stop(List.of(participant));
     }
 
     void start() {
-        candidates.add(this);
-        thread.setDaemon(false);
-        thread.start();
+        participants.add(participant);
+        participant.thread().setDaemon(false);
+        participant.thread().start();
     }
 
     private void stop() {
@@ -79,6 +65,10 @@ public final class Candidate implements AutoCloseable {
         final Round current = round;
         if (current != null) {
             current.end();
+            if (current.held != null && participants.isClosing() && Thread.currentThread() == participant.thread()) {
+                // A callback that closes its own connection expects the lease to be gone when that call returns.
+                current.held.tenure().setOutlivesClose(false);
+            }
         }
     }
 
@@ -94,8 +84,7 @@ public final class Candidate implements AutoCloseable {
                 delayMs = round.run(delayMs) ? 0 : RETRY_MS;
             }
         } finally {
-            candidates.remove(this);
-            stopped.complete(null);
+            participants.remove(participant);
         }
     }
 
@@ -104,6 +93,7 @@ public final class Candidate implements AutoCloseable {
         private final Interrupter interrupter = new Interrupter();
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private volatile HeldLock held;
+        private Throwable failure;
 
         void end() {
             ended.complete(null);
@@ -115,13 +105,16 @@ public final class Candidate implements AutoCloseable {
             try {
                 Thread.sleep(delayMs);
                 held = lock.acquire();
+                held.tenure().setOutlivesClose(true);
                 held.tenure().onEnded(this::end);
                 listener.onElected(held);
                 ended.join();
                 return true;
             } catch (final InterruptedException | LockLostException revoked) {
-                return ended.isDone();
-            } catch (final Throwable failure) {
+                failure = ended.isDone() ? null : revoked;
+                return failure == null;
+            } catch (final Throwable thrown) {
+                failure = thrown;
                 if (isRunning()) {
                     Callbacks.report("The candidate for " + lock.name() + " failed and will try again", failure);
                 }
@@ -135,11 +128,22 @@ public final class Candidate implements AutoCloseable {
             ended.complete(null);
             interrupter.disarm();
             if (held != null) {
-                Callbacks.runGuarded(listener::onRevoked);
+                Callbacks.runGuarded(this::notifyRevoked);
                 // Includes holds that the callbacks left open: the next round needs a new token.
                 while (lock.holdCount() > 0) {
                     lock.unlock();
                 }
+            }
+        }
+
+        private void notifyRevoked() {
+            final LockLostException loss = held.tenure().loss();
+            if (loss != null && !held.tenure().isLostByClose()) {
+                listener.onRevoked(RevocationReason.LOST, loss);
+            } else if (!isRunning()) {
+                listener.onRevoked(RevocationReason.CLOSED, null);
+            } else {
+                listener.onRevoked(failure == null ? RevocationReason.RESIGNED : RevocationReason.FAILED, failure);
             }
         }
     }

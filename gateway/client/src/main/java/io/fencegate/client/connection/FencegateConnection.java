@@ -11,11 +11,8 @@ import io.fencegate.client.external.LockService;
 import io.fencegate.client.link.JvmFlags;
 import io.fencegate.core.grant.ResourceName;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -38,7 +35,7 @@ public final class FencegateConnection implements AutoCloseable {
     private static final Duration TTL_MIN = Duration.ofMillis(ConnectionString.TTL_MIN_MS);
     private static final Duration TTL_MAX = Duration.ofHours(24);
 
-    private final Set<Candidate> candidates = ConcurrentHashMap.newKeySet();
+    private final Participants participants = new Participants();
     private final ConnectionString url;
     private final ClientLoop loop;
     private final LockTable locks;
@@ -176,7 +173,7 @@ public final class FencegateConnection implements AutoCloseable {
         if (!hasSequencer) {
             throw new UnsupportedOperationException("An election needs the sequencer. With a LockService, use lock().");
         }
-        return new LeaderElection(lock(name, ttl), loop, queries, candidates);
+        return new LeaderElection(lock(name, ttl), loop, queries, participants);
     }
 
     /**
@@ -230,10 +227,13 @@ public final class FencegateConnection implements AutoCloseable {
      * Closes candidates, releases all leases and fails waiting calls with {@link IllegalStateException}. Locks that are
      * still held are lost. Any thread or callback may call it, more than once. If the sequencer is unreachable it gives
      * up after a few seconds, and the leases expire.
+     *
+     * <p>Leader jobs and candidates are interrupted first, and it waits up to 3 s for them. One that is still running then,
+     * or a job that made this call, keeps its lease and may write until it returns, for at most one more TTL.
      */
     @Override
     public void close() {
-        Candidate.closeAll(List.copyOf(candidates));
+        participants.close();
         loop.close();
     }
 

@@ -1,12 +1,13 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.client.connection.Participants.Participant;
 import io.fencegate.client.connection.engine.ClientLoop;
 import io.fencegate.client.connection.engine.HolderWatch;
 import io.fencegate.client.connection.engine.Queries;
+import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.session.lease.LeaseState;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** An election whose leader is the holder of the lock with the same name. Thread-safe. */
@@ -14,7 +15,7 @@ public final class LeaderElection {
     private final FencedLock lock;
     private final ClientLoop loop;
     private final Queries queries;
-    private final Set<Candidate> candidates;
+    private final Participants participants;
 
     /** A running {@link #observe} call. */
     public interface Observation extends AutoCloseable {
@@ -24,37 +25,56 @@ public final class LeaderElection {
     }
 
     LeaderElection(
-            final FencedLock lock, final ClientLoop loop, final Queries queries, final Set<Candidate> candidates) {
+            final FencedLock lock, final ClientLoop loop, final Queries queries, final Participants participants) {
         this.lock = lock;
         this.loop = loop;
         this.queries = queries;
-        this.candidates = candidates;
+        this.participants = participants;
     }
 
     /**
-     * Waits to be elected, runs a job once on this thread, and resigns. The job is interrupted if leadership is lost.
+     * Waits to be elected, runs a job once on this thread, and resigns. The job is interrupted if leadership is lost
+     * or the connection closes. In the second case it keeps the lease while it stops; see
+     * {@link FencegateConnection#close()}.
      *
      * @param <E> the job's checked exception
      * @param job the work
      * @throws E if the job throws it
      * @throws InterruptedException if something else interrupts this thread
-     * @throws io.fencegate.client.error.LockLostException if leadership was lost before the job ended
+     * @throws io.fencegate.client.error.LockLostException if leadership was lost before the job ended, or the job
+     *     threw the {@link InterruptedException} that closing the connection caused
      */
     public <E extends Exception> void runAsLeader(final LeaderJob<E> job) throws E, InterruptedException {
         Objects.requireNonNull(job, "job");
-        try (HeldLock held = lock.acquire()) {
-            final Interrupter interrupter = new Interrupter();
-            held.onLost(loss -> interrupter.fire());
+        final Interrupter interrupter = new Interrupter();
+        final Participant participant = new Participant(Thread.currentThread(), interrupter::fire);
+        final HeldLock held = lock.acquire();
+        final boolean didOutliveClose = held.tenure().setOutlivesClose(true);
+        try (held) {
             try {
-                job.run(held);
-            } catch (final InterruptedException interrupted) {
-                held.tenure().checkNotLost();
-                throw interrupted;
+                participants.add(participant);
+                held.onLost(loss -> interrupter.fire());
+                run(job, held);
             } finally {
                 interrupter.disarm();
             }
-            held.tenure().checkNotLost();
+        } finally {
+            participants.remove(participant);
+            held.tenure().setOutlivesClose(didOutliveClose);
         }
+    }
+
+    private <E extends Exception> void run(final LeaderJob<E> job, final HeldLock held) throws E, InterruptedException {
+        try {
+            job.run(held);
+        } catch (final InterruptedException interrupted) {
+            held.tenure().checkNotLost();
+            if (participants.isClosing()) {
+                throw new LockLostException(lock.name(), held.tenure().grant().token(), ClientLoop.CLOSED, interrupted);
+            }
+            throw interrupted;
+        }
+        held.tenure().checkNotLost();
     }
 
     /**
@@ -65,7 +85,8 @@ public final class LeaderElection {
      */
     public Candidate join(final LeaderListener listener) {
         loop.checkOpen();
-        final Candidate candidate = new Candidate(lock, loop, Objects.requireNonNull(listener, "listener"), candidates);
+        final Candidate candidate =
+                new Candidate(lock, loop, Objects.requireNonNull(listener, "listener"), participants);
         candidate.start();
         return candidate;
     }

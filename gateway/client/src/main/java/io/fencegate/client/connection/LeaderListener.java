@@ -14,4 +14,15 @@ public interface LeaderListener {
 
     /** Called once after each {@link #onElected}, when leadership ends. On resignation it runs before the release. */
     default void onRevoked() {}
+
+    /**
+     * Called once after each {@link #onElected}, with the reason why leadership ends. By default it calls
+     * {@link #onRevoked()}, so override only one of the two.
+     *
+     * @param reason why leadership ends
+     * @param cause the exception for {@link RevocationReason#LOST} and {@link RevocationReason#FAILED}; otherwise null
+     */
+    default void onRevoked(final RevocationReason reason, final Throwable cause) {
+        onRevoked();
+    }
 }

@@ -1,9 +1,13 @@
 package io.fencegate.client.connection;
 
 import static io.fencegate.client.connection.Background.await;
+import static io.fencegate.client.connection.Background.bytes;
+import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -86,6 +93,94 @@ class LeaderElectionTest {
         });
         assertEquals("closed", events.take());
         assertEquals(Optional.empty(), other.election("failing").leader());
+    }
+
+    @Test
+    void aJobKeepsItsLeaseWhileItStops(final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final Semaphore mayStop = new Semaphore(0);
+        final Future<?> job = spawn(() -> {
+            gate.election("stopping").runAsLeader(held -> {
+                events.add("started");
+                assertThrows(InterruptedException.class, () -> Thread.sleep(Long.MAX_VALUE));
+                mayStop.acquireUninterruptibly();
+                held.write(bytes("last"));
+            });
+            return null;
+        });
+        assertEquals("started", events.take());
+        gate.lock("bystander").lock();
+        gate.close();
+        assertTrue(other.lock("bystander").tryLock());
+        assertFalse(other.lock("stopping").tryLock());
+        mayStop.release();
+        job.get();
+        assertArrayEquals(
+                bytes("last"),
+                other.lock("stopping").acquire().read().orElseThrow().payload());
+    }
+
+    @Test
+    void closeWaitsForAJobThatStopsPromptly(final FencegateConnection gate, final FencegateConnection other)
+            throws Exception {
+        final Future<?> job = spawn(() -> {
+            gate.election("prompt").runAsLeader(held -> {
+                try {
+                    events.add("started");
+                    Thread.sleep(Long.MAX_VALUE);
+                } finally {
+                    held.write(bytes("last"));
+                }
+            });
+            return null;
+        });
+        assertEquals("started", events.take());
+        gate.close();
+        assertInstanceOf(LockLostException.class, failureOf(job));
+        assertArrayEquals(bytes("last"), other.read("prompt").orElseThrow().payload());
+        assertEquals(Optional.empty(), other.election("prompt").leader());
+    }
+
+    @Test
+    void aJobThatClosesItsConnectionAndNeverStopsLosesItsLease(
+            final FencegateConnection gate, final FencegateConnection other) {
+        final LockLostException loss = assertThrows(
+                LockLostException.class,
+                () -> gate.election("stubborn", Duration.ofSeconds(3)).runAsLeader(held -> {
+                    gate.close();
+                    assertTrue(Thread.interrupted());
+                    held.write(bytes("still the leader"));
+                    assertTrue(other.lock("stubborn").tryLock(30, TimeUnit.SECONDS));
+                }));
+        assertTrue(loss.getMessage().contains("still running"), loss.getMessage());
+    }
+
+    @Test
+    void onRevokedReceivesTheReason(final EmbeddedFencegate kit, final FencegateConnection gate) throws Exception {
+        final AtomicBoolean hasFailed = new AtomicBoolean();
+        final Candidate candidate = gate.election("reasons", Duration.ofSeconds(3))
+                .join(new LeaderListener() {
+                    @Override
+                    public void onElected(final HeldLock held) throws IOException {
+                        if (!hasFailed.getAndSet(true)) {
+                            throw new IOException("thrown by the test");
+                        }
+                        events.add("elected");
+                    }
+
+                    @Override
+                    public void onRevoked(final RevocationReason reason, final Throwable cause) {
+                        events.add(reason
+                                + (cause == null ? "" : " " + cause.getClass().getSimpleName()));
+                    }
+                });
+        assertEquals(List.of("FAILED IOException", "elected"), List.of(events.take(), events.take()));
+        candidate.resign();
+        assertEquals(List.of("RESIGNED", "elected"), List.of(events.take(), events.take()));
+        kit.expireLease("reasons");
+        assertEquals(List.of("LOST LockLostException", "elected"), List.of(events.take(), events.take()));
+        gate.close();
+        assertEquals("CLOSED", events.take());
     }
 
     /** Blocks for as long as it is the leader. */

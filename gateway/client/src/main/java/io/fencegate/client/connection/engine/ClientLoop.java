@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
@@ -27,7 +28,7 @@ import org.agrona.concurrent.IdleStrategy;
  * background thread runs the duty cycle; blocking writers also run it when it is due, so they cannot starve renewals.
  */
 public final class ClientLoop {
-    static final String CLOSED = "the connection was closed";
+    public static final String CLOSED = "the connection was closed";
 
     private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -88,7 +89,7 @@ public final class ClientLoop {
         }
     }
 
-    /** Fails all waiters, releases all leases and waits for the client to close. */
+    /** Fails all waiters, releases all leases and waits for that, except for the leases that outlive a close. */
     public void close() {
         isClosed = true;
         wake();
@@ -319,9 +320,13 @@ public final class ClientLoop {
 
     private void drain() {
         update(() -> tasks.forEach(Task::onClosing));
-        final long beganNs = System.nanoTime();
-        while (!locked(tasks::isEmpty) && System.nanoTime() - beganNs < CLOSE_TIMEOUT_NS) {
-            idle(locked(this::cycle));
+        finishTasks(Task::outlivesClose);
+        if (anyTask(Task::outlivesClose)) {
+            stopped.complete(null);
+            while (anyTask(Task::outlivesClose)) {
+                idle(locked(this::cycle));
+            }
+            finishTasks(task -> false);
         }
         if (!locked(tasks::isEmpty)) {
             log.post(
@@ -329,6 +334,17 @@ public final class ClientLoop {
                     ClientLog.Topic.GIVE_UP,
                     "Closed the connection before all releases were confirmed. Those leases are left to expire.");
         }
+    }
+
+    private void finishTasks(final Predicate<Task> mayRemain) {
+        final long beganNs = System.nanoTime();
+        while (anyTask(mayRemain.negate()) && System.nanoTime() - beganNs < CLOSE_TIMEOUT_NS) {
+            idle(locked(this::cycle));
+        }
+    }
+
+    private boolean anyTask(final Predicate<Task> condition) {
+        return locked(() -> tasks.stream().anyMatch(condition));
     }
 
     private void stop() {

@@ -18,6 +18,9 @@ final class LockSlot implements Task {
     private Waiter first;
     private LockCycle cycle;
     private Tenure tenure;
+    private long ttlNs;
+    private long closingNs;
+    private boolean isClosing;
     private boolean isDisplaced;
     private boolean isDone;
 
@@ -98,10 +101,7 @@ final class LockSlot implements Task {
             tenure = cycle.tenure();
         }
         if (isOwned()) {
-            tenure.endIfAbandoned();
-        }
-        if (isOwned() && tenure.isUnlockOverdue(nowNs)) {
-            displace();
+            superviseHolder(nowNs);
         }
         final Waiter next = nextWaiter(nowNs);
         if (cycle != null && !cycle.isDone()) {
@@ -119,12 +119,25 @@ final class LockSlot implements Task {
             table.remove(name);
         } else if (!isOwned()) {
             cycle = table.newCycle(next);
+            ttlNs = next.ttl.toNanos();
             tenure = null;
             isDisplaced = false;
             hasProgress |= cycle.work(nowNs);
             tenure = cycle.tenure();
         }
         return hasProgress;
+    }
+
+    private void superviseHolder(final long nowNs) {
+        if (isClosing && !outlivesClose()) {
+            tenure.lose(ClientLoop.CLOSED, null);
+        } else if (isClosing && nowNs - closingNs > ttlNs) {
+            tenure.lose("its leader was still running one TTL after the connection was closed", null);
+        }
+        tenure.endIfAbandoned();
+        if (tenure.isUnlockOverdue(nowNs)) {
+            displace();
+        }
     }
 
     private Waiter firstWaiter() {
@@ -162,9 +175,16 @@ final class LockSlot implements Task {
     public void onClosing() {
         waiters.forEach(waiter -> waiter.result.completeExceptionally(loop.closedException()));
         waiters.clear();
-        if (tenure != null) {
+        if (tenure != null && !outlivesClose()) {
             tenure.lose(ClientLoop.CLOSED, null);
         }
+        isClosing = true;
+        closingNs = System.nanoTime();
+    }
+
+    @Override
+    public boolean outlivesClose() {
+        return tenure != null && tenure.outlivesClose();
     }
 
     @Override

@@ -13,6 +13,11 @@ interface Task {
     /** The connection is closing: fail all waiters and start to clean up. */
     void onClosing();
 
+    /** Returns whether the task holds a lease for a leader that was still running when the connection closed. */
+    default boolean outlivesClose() {
+        return false;
+    }
+
     /** The polling client is being closed or replaced: drop everything that came from it. */
     void onClientGone(String reason);
 }

@@ -27,6 +27,7 @@ public final class Tenure {
     private final Holds holds;
     private final Renewal keeper;
     private volatile WritePipeline writes;
+    private boolean outlivesClose;
     private boolean isLossSeen;
     private long lossSeenNs;
     private boolean isRenewalOverdue;
@@ -116,9 +117,28 @@ public final class Tenure {
     }
 
     public void checkNotLost() {
-        if (!isHeld() && loop.locked(() -> lossReason != null)) {
-            throw lostException();
+        final LockLostException loss = loss();
+        if (loss != null) {
+            throw loss;
         }
+    }
+
+    /** Returns why the lock was lost, or null if it was not. */
+    public LockLostException loss() {
+        return loop.locked(() -> isHeld() || lossReason == null ? null : lostException());
+    }
+
+    public boolean isLostByClose() {
+        return loop.locked(() -> ClientLoop.CLOSED.equals(lossReason));
+    }
+
+    /** Sets whether a closing connection keeps the lease for a leader that is stopping. Returns the previous value. */
+    public boolean setOutlivesClose(final boolean value) {
+        return loop.locked(() -> {
+            final boolean previous = outlivesClose;
+            outlivesClose = value;
+            return previous;
+        });
     }
 
     /** Runs an action in the background when the tenure is lost or released. */
@@ -184,6 +204,10 @@ public final class Tenure {
     void reenter() {
         checkHeld();
         holds.add();
+    }
+
+    boolean outlivesClose() {
+        return outlivesClose && holds.count() > 0 && lossReason == null;
     }
 
     /** Whether the lock is lost and its holder has seen that. */
