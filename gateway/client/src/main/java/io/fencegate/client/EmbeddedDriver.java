@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * A media driver inside a client's process, for a client that reaches sequencer and gateway over UDP. The client's thread
@@ -40,11 +41,24 @@ public final class EmbeddedDriver {
      * @return the driver
      */
     public static MediaDriver launch() {
+        return launchOn(Thread::new);
+    }
+
+    /**
+     * Starts a driver as {@link #launch()} does, on the caller's threads. An {@link Error} ends such a thread, and the
+     * driver must then be replaced.
+     *
+     * @param threads creates the driver's threads
+     * @return the driver
+     */
+    public static MediaDriver launchOn(final ThreadFactory threads) {
         JvmFlags.check();
         final Path parent =
                 Path.of(CommonContext.generateRandomDirName()).toAbsolutePath().getParent();
         ClientDriverDirectories.reclaim(parent);
-        final MediaDriver driver = launch(ClientDriverDirectories.newContext(parent));
+        final MediaDriver driver = launch(ClientDriverDirectories.newContext(parent)
+                .sharedThreadFactory(threads)
+                .asyncExecutorThreadFactory(threads));
         try {
             Files.setPosixFilePermissions(
                     Path.of(driver.aeronDirectoryName()), PosixFilePermissions.fromString("rwx------"));

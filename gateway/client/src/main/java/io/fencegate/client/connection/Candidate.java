@@ -3,6 +3,7 @@ package io.fencegate.client.connection;
 import io.fencegate.client.connection.Participants.Participant;
 import io.fencegate.client.connection.engine.Callbacks;
 import io.fencegate.client.connection.engine.ClientLoop;
+import io.fencegate.client.connection.engine.Heap;
 import io.fencegate.client.error.LockLostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,10 +79,21 @@ public final class Candidate implements AutoCloseable {
 
     private void run() {
         try {
-            long delayMs = 0;
-            // The round is published before the flag is read, so stop() cannot miss both.
-            for (round = new Round(); isRunning(); round = new Round()) {
-                delayMs = round.run(delayMs) ? 0 : RETRY_MS;
+            boolean hasFailed = false;
+            while (true) {
+                try {
+                    if (round != null) {
+                        round.stepDown();
+                    }
+                    // The round is published before the flag is read, so stop() cannot miss both.
+                    round = new Round();
+                    if (!isRunning()) {
+                        return;
+                    }
+                    hasFailed = !round.run(hasFailed ? RETRY_MS : 0);
+                } catch (final OutOfMemoryError full) {
+                    Heap.pause();
+                }
             }
         } finally {
             participants.remove(participant);
@@ -94,6 +106,7 @@ public final class Candidate implements AutoCloseable {
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private volatile HeldLock held;
         private Throwable failure;
+        private boolean isRevoked;
 
         void end() {
             ended.complete(null);
@@ -115,36 +128,37 @@ public final class Candidate implements AutoCloseable {
                 return failure == null;
             } catch (final Throwable thrown) {
                 failure = thrown;
+                ended.complete(null);
                 if (isRunning()) {
                     Callbacks.report("The candidate for " + lock.name() + " failed and will try again", failure);
                 }
                 return false;
-            } finally {
-                stepDown();
             }
         }
 
-        private void stepDown() {
+        /** May be repeated after a full heap has interrupted it. */
+        void stepDown() {
             ended.complete(null);
             interrupter.disarm();
-            if (held != null) {
-                Callbacks.runGuarded(this::notifyRevoked);
-                // Includes holds that the callbacks left open: the next round needs a new token.
-                while (lock.holdCount() > 0) {
-                    lock.unlock();
-                }
+            if (held != null && !isRevoked) {
+                final LockLostException loss =
+                        held.tenure().isLostByClose() ? null : held.tenure().loss();
+                final RevocationReason reason = loss != null ? RevocationReason.LOST : reasonWithoutLoss();
+                final Throwable cause = reason == RevocationReason.FAILED ? failure : loss;
+                Callbacks.runGuarded(() -> listener.onRevoked(reason, cause));
+                isRevoked = true;
+            }
+            // Includes holds that the callbacks left open: the next round needs a new token.
+            while (lock.holdCount() > 0) {
+                lock.unlock();
             }
         }
 
-        private void notifyRevoked() {
-            final LockLostException loss = held.tenure().loss();
-            if (loss != null && !held.tenure().isLostByClose()) {
-                listener.onRevoked(RevocationReason.LOST, loss);
-            } else if (!isRunning()) {
-                listener.onRevoked(RevocationReason.CLOSED, null);
-            } else {
-                listener.onRevoked(failure == null ? RevocationReason.RESIGNED : RevocationReason.FAILED, failure);
+        private RevocationReason reasonWithoutLoss() {
+            if (!isRunning()) {
+                return RevocationReason.CLOSED;
             }
+            return failure == null ? RevocationReason.RESIGNED : RevocationReason.FAILED;
         }
     }
 }

@@ -10,6 +10,7 @@ import io.fencegate.client.connection.engine.ClientSource;
 import io.fencegate.client.connection.engine.WritePipeline;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.lease.PendingDescribe;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
 import java.io.IOException;
@@ -19,11 +20,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
 /** Turns a connection string into a polling client. Used on the connection's thread. */
 final class Connector implements ClientSource {
     private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long clientId = new SecureRandom().nextLong();
     private final ConnectionString url;
@@ -34,6 +38,8 @@ final class Connector implements ClientSource {
     private LocalEndpoints local;
     private MediaDriver driver;
     private long checkedNs = System.nanoTime();
+    private boolean isReset;
+    private volatile boolean hasDriverDied;
     private volatile String gateway;
 
     Connector(final ConnectionString url, final Duration timeout, final boolean needsSequencer) {
@@ -46,42 +52,81 @@ final class Connector implements ClientSource {
         this.login = url.isSignatureRequired() ? given.requiringServerSignature() : given;
     }
 
+    /** Retries until the timeout while the local server is not up, or a host does not resolve. */
     @Override
     public FencegateClient connect() {
-        local = url.isLocal() ? LocalEndpoints.read(directory) : null;
-        final ClientConfig config = config(Optional.ofNullable(local));
-        if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
-            checkHosts(gateway, null);
+        final long beganNs = System.nanoTime();
+        // The first attempt ends by the client's own timeout, whose exception says more.
+        long limitNs = Long.MAX_VALUE;
+        while (true) {
+            try {
+                local = url.isLocal() ? LocalEndpoints.read(directory) : null;
+                final FencegateClient client = open(local);
+                return needsSequencer ? awaitSequencer(client, beganNs, limitNs) : client;
+            } catch (final NotReachableException failure) {
+                if (isPermanent(failure) || System.nanoTime() - beganNs >= timeoutNs) {
+                    throw failure;
+                }
+            }
+            limitNs = timeoutNs + RECHECK_NS;
+            LockSupport.parkNanos(RETRY_NS);
         }
-        final FencegateClient client = FencegateClient.connect(config);
-        if (!needsSequencer) {
-            return client;
-        }
+    }
+
+    private boolean isPermanent(final NotReachableException failure) {
+        final boolean isLocated = local != null || !url.isLocal();
+        return failure.getCause() instanceof IOException || needsSequencer && isLocated && sequencerOf(local) == null;
+    }
+
+    private FencegateClient awaitSequencer(final FencegateClient client, final long beganNs, final long limitNs) {
         try {
-            client.describe("fencegate");
+            final PendingDescribe probe = client.offerDescribe("fencegate");
+            while (probe.state() == null) {
+                if (client.poll() == 0) {
+                    LockSupport.parkNanos(POLL_NS);
+                }
+                if (System.nanoTime() - beganNs > limitNs || hasMoved()) {
+                    throw new NotReachableException(
+                            "The sequencer did not respond in time: unreachable=sequencer endpoints="
+                                    + sequencerOf(local) + ". Check that its nodes are running.",
+                            client.loginRefusal());
+                }
+            }
         } catch (final LeaseRefusedException ignored) {
             // Any response proves the address and the login.
         } catch (final RuntimeException failure) {
             client.close();
             if (failure instanceof NotReachableException) {
-                checkHosts(config.ingressEndpoints(), failure);
+                checkHosts(sequencerOf(local), failure);
             }
             throw failure;
         }
         return client;
     }
 
-    /** A restarted {@code fencegate up} picks new sequencer ports. */
+    /** A restarted {@code fencegate up} picks new sequencer ports. Looks once a second. */
+    private boolean hasMoved() {
+        if (local == null || System.nanoTime() - checkedNs < RECHECK_NS) {
+            return false;
+        }
+        checkedNs = System.nanoTime();
+        try {
+            return !LocalEndpoints.read(directory).equals(local);
+        } catch (final NotReachableException stillDown) {
+            return false;
+        }
+    }
+
     @Override
     public FencegateClient reconnectIfMoved() {
-        if (local == null || System.nanoTime() - checkedNs < RECHECK_NS) {
+        if (isReset ? System.nanoTime() - checkedNs < RECHECK_NS : !hasMoved()) {
             return null;
         }
         try {
-            final LocalEndpoints found = LocalEndpoints.read(directory);
-            final FencegateClient client =
-                    found.equals(local) ? null : FencegateClient.connect(config(Optional.of(found)));
+            final LocalEndpoints found = url.isLocal() ? LocalEndpoints.read(directory) : null;
+            final FencegateClient client = open(found);
             local = found;
+            isReset = false;
             return client;
         } catch (final NotReachableException stillDown) {
             return null;
@@ -90,15 +135,43 @@ final class Connector implements ClientSource {
         }
     }
 
-    private ClientConfig config(final Optional<LocalEndpoints> found) {
-        final String sequencer =
-                found.map(LocalEndpoints::sequencer).or(url::sequencerEndpoints).orElse(null);
-        if (sequencer == null && needsSequencer) {
+    @Override
+    public boolean hasFailed() {
+        return hasDriverDied;
+    }
+
+    @Override
+    public void reset() {
+        CloseHelper.quietClose(driver);
+        driver = null;
+        hasDriverDied = false;
+        isReset = true;
+    }
+
+    private String sequencerOf(final LocalEndpoints found) {
+        return found != null ? found.sequencer() : url.sequencerEndpoints().orElse(null);
+    }
+
+    private FencegateClient open(final LocalEndpoints found) {
+        final String sequencer = sequencerOf(found);
+        if (needsSequencer && sequencer == null) {
             throw new NotReachableException(
-                    (found.isPresent() ? LocalEndpoints.file(directory) : "The connection string")
+                    (found != null ? LocalEndpoints.file(directory) : "The connection string")
                             + " names no sequencer. Give its hosts in the connection string, or connect with a LockService.",
                     null);
         }
+        // The reply address is chosen by the route to a node, so one of them must resolve first.
+        if (needsSequencer && !HostLookup.isAnyKnown(sequencer)) {
+            checkHosts(sequencer, null);
+        }
+        final ClientConfig config = config(Optional.ofNullable(found), sequencer);
+        if (gateway != null && !HostLookup.isAnyMemberKnown(gateway)) {
+            checkHosts(gateway, null);
+        }
+        return FencegateClient.connect(config);
+    }
+
+    private ClientConfig config(final Optional<LocalEndpoints> found, final String sequencer) {
         final String aeronDirectory = url.aeronDirectory()
                 .map(Path::toString)
                 .or(() -> found.map(LocalEndpoints::aeronDirectory))
@@ -121,9 +194,15 @@ final class Connector implements ClientSource {
 
     private String embeddedDriver() {
         if (driver == null) {
-            driver = EmbeddedDriver.launch();
+            driver = EmbeddedDriver.launchOn(this::newDriverThread);
         }
         return driver.aeronDirectoryName();
+    }
+
+    private Thread newDriverThread(final Runnable runner) {
+        final Thread thread = new Thread(runner);
+        thread.setUncaughtExceptionHandler((dead, error) -> hasDriverDied = true);
+        return thread;
     }
 
     private static void checkHosts(final String addresses, final Throwable cause) {

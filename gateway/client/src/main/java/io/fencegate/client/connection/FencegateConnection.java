@@ -76,7 +76,8 @@ public final class FencegateConnection implements AutoCloseable {
     }
 
     /**
-     * Connects and waits for the sequencer to respond. It starts an embedded media driver if one is needed.
+     * Connects and waits for the sequencer to respond. Until the timeout, it also waits for a local server
+     * to start and for host names to resolve. It starts an embedded media driver if one is needed.
      *
      * @param url the connection string
      * @return the connection

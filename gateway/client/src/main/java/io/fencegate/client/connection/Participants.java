@@ -1,6 +1,6 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.connection.engine.ClientLoop;
+import io.fencegate.client.connection.engine.Futures;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +52,6 @@ final class Participants {
                 .filter(participant -> participant.thread() != Thread.currentThread())
                 .map(Participant::stopped)
                 .toArray(CompletableFuture<?>[]::new);
-        ClientLoop.await(CompletableFuture.allOf(others), STOP_TIMEOUT_NS);
+        Futures.await(CompletableFuture.allOf(others), STOP_TIMEOUT_NS);
     }
 }

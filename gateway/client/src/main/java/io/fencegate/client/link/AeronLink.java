@@ -36,6 +36,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private DriverProbe driver;
     private long lookedNs;
     private volatile Throwable lastError;
+    private volatile boolean hasConductorDied;
 
     /**
      * A link that is not opened yet.
@@ -69,7 +70,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
      */
     @Override
     public Aeron get() {
-        if (aeron != null && (aeron.isClosed() || isReplaced())) {
+        if (aeron != null && isLost()) {
             disconnect();
         }
         if (aeron == null && isLookDue()) {
@@ -84,11 +85,26 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
      * @return work done
      */
     public int poll() {
-        if (aeron == null || !aeron.isClosed() && !isReplaced()) {
+        if (aeron == null || !isLost()) {
             return 0;
         }
         disconnect();
         return 1;
+    }
+
+    /** An error, such as a full heap, ends the conductor's thread, which may then fail to close the client. */
+    private boolean isLost() {
+        return aeron.isClosed() || hasConductorDied || isReplaced();
+    }
+
+    private Thread newConductor(final Runnable runner) {
+        final Thread created = new Thread(runner);
+        created.setUncaughtExceptionHandler((dead, error) -> {
+            lastError = error;
+            hasConductorDied = true;
+        });
+        hasConductorDied = false;
+        return created;
     }
 
     private boolean isLookDue() {
@@ -131,6 +147,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
             aeron = Aeron.connect(context.epochClock(clock)
                     .aeronDirectoryName(aeronDirectoryName)
                     .driverTimeoutMs(driverTimeoutMs)
+                    .threadFactory(this::newConductor)
                     .clientName("fencegate-client")
                     .errorHandler(error -> lastError = error));
             driver = found;

@@ -54,8 +54,11 @@ public final class HostLookup {
 
     /** Returns whether any member of a replicated gateway resolves. The others then count as members that are down. */
     public static boolean isAnyMemberKnown(final String gatewayChannel) {
-        return gatewayChannel.matches("(?s).*[,;]\\s*aeron:.*")
-                && !unknownHosts(gatewayChannel).containsAll(hosts(gatewayChannel));
+        return gatewayChannel.matches("(?s).*[,;]\\s*aeron:.*") && isAnyKnown(gatewayChannel);
+    }
+
+    public static boolean isAnyKnown(final String addresses) {
+        return !unknownHosts(addresses).containsAll(hosts(addresses));
     }
 
     private static List<String> hosts(final String addresses) {

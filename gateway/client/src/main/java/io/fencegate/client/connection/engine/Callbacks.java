@@ -31,12 +31,17 @@ public final class Callbacks {
     static Thread daemon(final String name, final Runnable task) {
         final Thread thread = new Thread(task, name);
         thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler((dead, failure) -> report("A Fencegate thread failed", failure));
         return thread;
     }
 
     /** Logs a failure that has no caller to receive it. An uncaught-exception handler might halt the host. */
     public static void report(final String message, final Throwable failure) {
-        ClientLog.LOGGER.log(System.Logger.Level.WARNING, message, failure);
+        try {
+            ClientLog.LOGGER.log(System.Logger.Level.WARNING, message, failure);
+        } catch (final RuntimeException | OutOfMemoryError ignored) {
+            // Nothing else could receive it.
+        }
     }
 
     /** Runs user code on this thread and logs what it throws. */
@@ -51,6 +56,16 @@ public final class Callbacks {
     /** Runs a callback at once, on a thread that runs nothing else meanwhile. */
     void execute(final Runnable callback) {
         pool.execute(() -> runGuarded(callback));
+    }
+
+    /** Like {@link #execute}, but returns false if there is no memory for a thread. */
+    boolean tryExecute(final Runnable callback) {
+        try {
+            execute(callback);
+            return true;
+        } catch (final OutOfMemoryError noThread) {
+            return false;
+        }
     }
 
     /** Returns an executor that runs one callback at a time, in order, however long each blocks. */

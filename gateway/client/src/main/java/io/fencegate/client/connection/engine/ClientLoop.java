@@ -1,34 +1,36 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
-import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.codecs.idle.ResponseIdleStrategy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.LangUtil;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 
 /**
  * Shares one polling client between threads. Thread-safe.
  *
  * <p>One mutex guards the client and all tasks. Nothing waits for a server or runs user code while holding it. A
  * background thread runs the duty cycle; blocking writers also run it when it is due, so they cannot starve renewals.
+ *
+ * <p>An {@link OutOfMemoryError} under the mutex may leave the client half updated. The loop then discards the client,
+ * which loses the held locks, and connects a new one.
  */
 public final class ClientLoop {
     public static final String CLOSED = "the connection was closed";
+    static final String DAMAGED = "the JVM ran out of memory";
 
     private static final long YIELD_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -43,8 +45,12 @@ public final class ClientLoop {
     private static final int POLLERS_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     private final ReentrantLock mutex = new ReentrantLock();
+
+    /** A polling caller borrows one. In a ThreadLocal, it would pin the class loader to the application's threads. */
+    private final Queue<IdleStrategy> idleStrategies = new ManyToManyConcurrentArrayQueue<>(2 * POLLERS_MAX);
+
     private final Semaphore pollers = new Semaphore(POLLERS_MAX);
-    private final ThreadLocal<IdleStrategy> idleStrategies = ThreadLocal.withInitial(ResponseIdleStrategy::new);
+    private final Supplier<Boolean> cycle = this::cycle;
     private final List<Task> tasks = new ArrayList<>();
     private final Callbacks callbacks = new Callbacks();
     private final ClientLog log = new ClientLog(callbacks);
@@ -54,6 +60,9 @@ public final class ClientLoop {
     private final ClientSource source;
     private final long timeoutNs;
     private FencegateClient client;
+    private FencegateClient replacement;
+    private volatile boolean isDamaged;
+    private volatile boolean isReconnecting;
     private long cycledNs = System.nanoTime();
     private volatile long activeNs = System.nanoTime();
     private volatile long sleepMaxNs = SLEEP_MAX_NS;
@@ -67,8 +76,9 @@ public final class ClientLoop {
 
     /** Connects on the loop's thread, so that Aeron's threads are daemons too, and waits for the result. */
     public void start() {
+        Heap.prepare();
         thread.start();
-        join(started);
+        Futures.join(started);
     }
 
     public long clientId() {
@@ -115,12 +125,17 @@ public final class ClientLoop {
         return client;
     }
 
+    /** Whether the client is closed, and its replacement is not connected yet. */
+    boolean isReconnecting() {
+        return isReconnecting;
+    }
+
     Callbacks callbacks() {
         return callbacks;
     }
 
     boolean isSequencerUnreachable() {
-        return "sequencer".equals(client.unreachableServer());
+        return isDamaged || "sequencer".equals(client.unreachableServer());
     }
 
     long timeoutNs() {
@@ -151,6 +166,8 @@ public final class ClientLoop {
         mutex.lock();
         try {
             return action.get();
+        } catch (final Error error) {
+            throw noteError(error);
         } finally {
             mutex.unlock();
         }
@@ -161,10 +178,24 @@ public final class ClientLoop {
         mutex.lock();
         try {
             change.run();
+        } catch (final Error error) {
+            throw noteError(error);
         } finally {
             mutex.unlock();
         }
         wake();
+    }
+
+    private Error noteError(final Error error) {
+        if (Heap.isExhaustion(error)) {
+            isDamaged = true;
+        }
+        return error;
+    }
+
+    /** Whether the client is about to be discarded, so that nothing it reports can be trusted. */
+    boolean isDamaged() {
+        return isDamaged;
     }
 
     void wake() {
@@ -176,7 +207,10 @@ public final class ClientLoop {
     <T> T drive(final CompletableFuture<T> result, final Runnable poll) {
         if (!Thread.currentThread().isInterrupted() && pollers.tryAcquire()) {
             try {
-                pollBriefly(result, poll);
+                final IdleStrategy idle =
+                        Objects.requireNonNullElseGet(idleStrategies.poll(), ResponseIdleStrategy::new);
+                pollBriefly(result, poll, idle);
+                idleStrategies.offer(idle);
             } finally {
                 pollers.release();
             }
@@ -184,11 +218,10 @@ public final class ClientLoop {
         if (!result.isDone()) {
             wake();
         }
-        return join(result);
+        return Futures.join(result);
     }
 
-    private void pollBriefly(final CompletableFuture<?> result, final Runnable poll) {
-        final IdleStrategy idle = idleStrategies.get();
+    private void pollBriefly(final CompletableFuture<?> result, final Runnable poll, final IdleStrategy idle) {
         idle.reset();
         final long beganNs = System.nanoTime();
         for (long nowNs = beganNs; nowNs - beganNs < DRIVE_MAX_NS; nowNs = System.nanoTime()) {
@@ -199,6 +232,8 @@ public final class ClientLoop {
                     } else {
                         poll.run();
                     }
+                } catch (final Error error) {
+                    throw noteError(error);
                 } finally {
                     mutex.unlock();
                 }
@@ -207,41 +242,6 @@ public final class ClientLoop {
                 return;
             }
             idle.idle(0);
-        }
-    }
-
-    /** Waits uninterruptibly, and throws a failure unwrapped, with the caller's stack. */
-    static <T> T join(final CompletableFuture<T> result) {
-        try {
-            return result.join();
-        } catch (final CompletionException failed) {
-            if (failed.getCause() instanceof FencegateException cause) {
-                cause.fillInStackTrace();
-            }
-            LangUtil.rethrowUnchecked(failed.getCause());
-            throw failed;
-        }
-    }
-
-    /** Waits uninterruptibly, and returns false if the time ran out. It starts no timer thread, which would pin the class loader. */
-    public static boolean await(final CompletableFuture<?> result, final long timeoutNs) {
-        final long beganNs = System.nanoTime();
-        boolean wasInterrupted = false;
-        try {
-            while (true) {
-                try {
-                    result.get(timeoutNs - (System.nanoTime() - beganNs), TimeUnit.NANOSECONDS);
-                    return true;
-                } catch (final InterruptedException interrupted) {
-                    wasInterrupted = true;
-                } catch (final ExecutionException | TimeoutException noResult) {
-                    return result.isDone();
-                }
-            }
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 
@@ -256,8 +256,7 @@ public final class ClientLoop {
         started.complete(null);
         try {
             while (!isClosed) {
-                idle(locked(this::cycle));
-                followServers();
+                serve();
             }
             drain();
         } catch (final Throwable unexpected) {
@@ -272,7 +271,38 @@ public final class ClientLoop {
         }
     }
 
+    private void serve() {
+        try {
+            if (!isDamaged && !source.hasFailed()) {
+                idle(locked(cycle));
+                followServers();
+            } else if (Heap.pause()) {
+                discardClient();
+            }
+        } catch (final Error error) {
+            if (!Heap.isExhaustion(error)) {
+                throw error;
+            }
+            Heap.pause();
+        }
+    }
+
+    /** Until the source has a new client, tasks run against the closed one, and so still time out. */
+    private void discardClient() {
+        isDamaged = true;
+        final String reason = source.hasFailed() ? "the embedded media driver failed" : DAMAGED;
+        update(() -> tasks.forEach(task -> task.onClientGone(reason)));
+        CloseHelper.quietCloseAll(client, replacement);
+        replacement = null;
+        source.reset();
+        isReconnecting = true;
+        isDamaged = false;
+    }
+
     private boolean cycle() {
+        if (isDamaged) {
+            return false;
+        }
         final int workCount = client.poll();
         cycledNs = System.nanoTime();
         boolean hasProgress = false;
@@ -307,14 +337,18 @@ public final class ClientLoop {
     }
 
     private void followServers() {
-        final FencegateClient replacement = source.reconnectIfMoved();
+        if (replacement == null) {
+            replacement = source.reconnectIfMoved();
+        }
         if (replacement != null) {
-            final FencegateClient old = client;
+            final Runnable closeOld = client::close;
             update(() -> {
                 tasks.forEach(task -> task.onClientGone("the local Fencegate restarted on other ports"));
                 client = replacement;
+                isReconnecting = false;
+                replacement = null;
             });
-            callbacks.execute(old::close);
+            callbacks.execute(closeOld);
         }
     }
 
@@ -323,8 +357,8 @@ public final class ClientLoop {
         finishTasks(Task::outlivesClose);
         if (anyTask(Task::outlivesClose)) {
             stopped.complete(null);
-            while (anyTask(Task::outlivesClose)) {
-                idle(locked(this::cycle));
+            while (anyTask(Task::outlivesClose) && !isDamaged) {
+                idle(locked(cycle));
             }
             finishTasks(task -> false);
         }
@@ -339,7 +373,7 @@ public final class ClientLoop {
     private void finishTasks(final Predicate<Task> mayRemain) {
         final long beganNs = System.nanoTime();
         while (anyTask(mayRemain.negate()) && System.nanoTime() - beganNs < CLOSE_TIMEOUT_NS) {
-            idle(locked(this::cycle));
+            idle(locked(cycle));
         }
     }
 
@@ -355,8 +389,11 @@ public final class ClientLoop {
                 tasks.clear();
             });
         } finally {
-            CloseHelper.quietCloseAll(client, source);
-            stopped.complete(null);
+            try {
+                CloseHelper.quietCloseAll(client, replacement, source);
+            } finally {
+                stopped.complete(null);
+            }
         }
     }
 }

@@ -7,8 +7,14 @@ public interface ClientSource extends AutoCloseable {
     /** Returns a client that has reached the sequencer. */
     FencegateClient connect();
 
-    /** Returns a client with the same clientId if the servers have moved, or else null. */
+    /** Returns a client with the same clientId if the servers have moved or after {@link #reset()}, or else null. */
     FencegateClient reconnectIfMoved();
+
+    /** Whether a thread of the source's own media driver has died. */
+    boolean hasFailed();
+
+    /** The client was discarded: stops the source's own media driver, and starts again from nothing. */
+    void reset();
 
     boolean hasGateway();
 

@@ -75,10 +75,13 @@ final class ExternalCycle implements LockCycle {
         } else if (waiter.isTry && holder.lock() == null && nowNs - waiter.createdNs > loop.timeoutNs()) {
             fail(new NotReachableException("The lock service did not respond in time: resource=" + name, null));
         }
+        if (waiter.isTry && loop.isReconnecting() && nowNs - waiter.createdNs > loop.timeoutNs()) {
+            fail(loop.timedOut("gateway", name));
+        }
         if (waiter.result.isDone()) {
             return release();
         }
-        if (holder.lock() == null) {
+        if (holder.lock() == null || loop.isReconnecting()) {
             return state;
         }
         tenure = new Tenure(loop, holder.lock().grant(), holder, waiter.thread);

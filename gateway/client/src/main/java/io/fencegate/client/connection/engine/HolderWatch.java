@@ -41,9 +41,12 @@ public final class HolderWatch {
     private void run(final LeaseState first, final Consumer<LeaseState> listener) {
         LeaseState state = first;
         while (!isClosed) {
-            final LeaseState reported = state;
-            Callbacks.runGuarded(() -> listener.accept(reported));
-            state = awaitChange(reported);
+            try {
+                listener.accept(state);
+            } catch (final Throwable failure) {
+                Callbacks.report("A Fencegate callback failed", failure);
+            }
+            state = awaitChange(state);
         }
     }
 
@@ -62,6 +65,9 @@ public final class HolderWatch {
                 }
             } catch (final InterruptedException | FencegateException | IllegalStateException failed) {
                 mustRetry = true;
+            } catch (final OutOfMemoryError full) {
+                mustRetry = true;
+                Heap.pause();
             }
         }
         return known;

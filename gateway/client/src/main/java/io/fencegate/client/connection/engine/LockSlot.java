@@ -115,8 +115,8 @@ final class LockSlot implements Task {
             onClosing();
             isDone = true;
         } else if (!isOwned() && next == null) {
+            table.remove(name, this);
             isDone = true;
-            table.remove(name);
         } else if (!isOwned()) {
             cycle = table.newCycle(next);
             ttlNs = next.ttl.toNanos();

@@ -72,15 +72,20 @@ public final class LockTable {
                     updateIfWaiting(waiter, LockSlot::giveUp);
                 }
             }
-        } catch (final InterruptedException interrupted) {
-            updateIfWaiting(waiter, LockSlot::withdraw);
-            final Tenure granted = waiter.result.exceptionally(failure -> null).join();
-            if (granted != null) {
-                granted.release();
-            }
-            throw interrupted;
+        } catch (final InterruptedException | OutOfMemoryError failure) {
+            abandon(waiter);
+            throw failure;
         }
         return outcomeOf(waiter);
+    }
+
+    /** Withdraws without allocating, or releases what was granted meanwhile. */
+    private void abandon(final Waiter waiter) {
+        if (waiter.result.complete(null)) {
+            loop.wake();
+        } else if (!waiter.result.isCompletedExceptionally() && waiter.result.join() != null) {
+            waiter.result.join().release();
+        }
     }
 
     /** Like {@link #acquire}, but returns at once. {@code value} makes the future's value from the tenure or null. */
@@ -96,9 +101,7 @@ public final class LockTable {
                 waiter.result.whenComplete((tenure, failure) -> {
                     cancelTimers.run();
                     // Work under a lock gets its own thread. Thousands of failures at once must not.
-                    if (tenure != null) {
-                        loop.callbacks().execute(delivery);
-                    } else {
+                    if (tenure == null || !loop.callbacks().tryExecute(delivery)) {
                         loop.callbacks().executeInOrder(delivery);
                     }
                 });
@@ -126,13 +129,22 @@ public final class LockTable {
             if (!future.deliver(value.apply(tenure)) && tenure != null) {
                 loop.update(() -> tenure.drop(tenure.latestHold()));
             }
+        } catch (final OutOfMemoryError full) {
+            future.completeExceptionally(full);
+            abandon(waiter);
         } catch (final RuntimeException failure) {
             future.completeExceptionally(failure);
         }
     }
 
     private Tenure outcomeOf(final Waiter waiter) {
-        final Tenure tenure = ClientLoop.join(waiter.result);
+        final Tenure tenure;
+        try {
+            tenure = Futures.join(waiter.result);
+        } catch (final OutOfMemoryError full) {
+            abandon(waiter);
+            throw full;
+        }
         if (tenure == null && waiter.outage != null) {
             loop.log().warn(ClientLog.Topic.GIVE_UP, waiter.outage.getMessage());
             if (waiter.request.throwsOnOutage()) {
@@ -167,7 +179,12 @@ public final class LockTable {
 
     private Waiter enqueue(final LockRequest request, final boolean mayWait) {
         final Waiter waiter = new Waiter(request, mayWait);
-        loop.update(() -> enqueue(waiter));
+        try {
+            loop.update(() -> enqueue(waiter));
+        } catch (final OutOfMemoryError full) {
+            abandon(waiter);
+            throw full;
+        }
         return waiter;
     }
 
@@ -182,8 +199,8 @@ public final class LockTable {
         return slot;
     }
 
-    void remove(final String name) {
-        slots.remove(name);
+    void remove(final String name, final LockSlot slot) {
+        slots.remove(name, slot);
     }
 
     void onDisplaced(final Tenure tenure) {

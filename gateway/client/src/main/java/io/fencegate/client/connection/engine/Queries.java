@@ -81,7 +81,7 @@ public final class Queries {
                 loop.checkOpen();
                 queries.add(query);
             });
-            return ClientLoop.join(query.result());
+            return Futures.join(query.result());
         }
 
         @Override
@@ -93,6 +93,9 @@ public final class Queries {
             try {
                 if (nowNs - query.createdNs() > loop.timeoutNs()) {
                     throw loop.timedOut(server, query.name());
+                }
+                if (loop.isReconnecting()) {
+                    return false;
                 }
                 if (running == null) {
                     running = start.apply(loop.client(), query.name());

@@ -8,8 +8,8 @@ import io.fencegate.client.lease.LeaseKeeper;
 import io.fencegate.client.lease.LeaseListener;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.core.grant.Grant;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,8 +20,8 @@ public final class Tenure {
     private static final long UNLOCK_GRACE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final CompletableFuture<Void> released = new CompletableFuture<>();
-    private final List<Consumer<? super LockLostException>> lossListeners = new ArrayList<>();
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Queue<Consumer<? super LockLostException>> lossListeners = new ArrayDeque<>(1);
+    private final Queue<Runnable> endListeners = new ArrayDeque<>(1);
     private final ClientLoop loop;
     private final Grant grant;
     private final Holds holds;
@@ -32,6 +32,7 @@ public final class Tenure {
     private long lossSeenNs;
     private boolean isRenewalOverdue;
     private boolean isDisposed;
+    private boolean isLossReported;
     private String lossReason;
     private Throwable lossCause;
 
@@ -91,7 +92,9 @@ public final class Tenure {
     public boolean isHeld() {
         return loop.locked(() -> {
             // Checked here too, since after a pause this thread may run before the loop does.
-            if (!keeper.isConfirmed()) {
+            if (loop.isDamaged()) {
+                lose(ClientLoop.DAMAGED, null);
+            } else if (!keeper.isConfirmed()) {
                 onUnconfirmed();
             }
             return holds.count() > 0 && lossReason == null;
@@ -143,7 +146,12 @@ public final class Tenure {
 
     /** Runs an action in the background when the tenure is lost or released. */
     public void onEnded(final Runnable action) {
-        ended.thenRunAsync(action, loop.callbacks()::execute);
+        loop.update(() -> {
+            endListeners.add(action);
+            if (lossReason != null || isDisposed) {
+                notifyEnded();
+            }
+        });
     }
 
     public void onLost(final Consumer<? super LockLostException> listener) {
@@ -169,7 +177,7 @@ public final class Tenure {
             if (writes != null) {
                 writes.awaitPending();
             }
-            if (!ClientLoop.await(released, loop.timeoutNs())) {
+            if (!Futures.await(released, loop.timeoutNs())) {
                 loop.log()
                         .warn(
                                 ClientLog.Topic.GIVE_UP,
@@ -280,35 +288,49 @@ public final class Tenure {
         return writes != null && !writes.isIdle();
     }
 
+    /** Like {@link #dispose()}, it resumes where a full heap interrupted an earlier call. */
     void lose(final String reason, final Throwable cause) {
         if (holds.count() > 0 && lossReason == null) {
             lossReason = reason;
             lossCause = cause;
-            if (owner() == null) {
-                onLossSeen();
-            }
-            keeper.stop();
-            lossListeners.forEach(this::notifyLost);
-            lossListeners.clear();
-            ended.complete(null);
-            if (!reason.equals(ClientLoop.CLOSED)) {
-                loop.log()
-                        .post(
-                                System.Logger.Level.WARNING,
-                                ClientLog.Topic.LOST_LOCK,
-                                lostException().getMessage());
-            }
         }
+        if (lossReason == null || isLossReported) {
+            return;
+        }
+        if (owner() == null) {
+            onLossSeen();
+        }
+        keeper.stop();
+        while (!lossListeners.isEmpty()) {
+            notifyLost(lossListeners.peek());
+            lossListeners.remove();
+        }
+        notifyEnded();
+        if (!lossReason.equals(ClientLoop.CLOSED)) {
+            loop.log()
+                    .post(
+                            System.Logger.Level.WARNING,
+                            ClientLog.Topic.LOST_LOCK,
+                            lostException().getMessage());
+        }
+        isLossReported = true;
     }
 
     void dispose() {
         if (!isDisposed) {
-            isDisposed = true;
-            ended.complete(null);
+            notifyEnded();
             keeper.stop();
             if (writes != null) {
                 writes.close();
             }
+            isDisposed = true;
+        }
+    }
+
+    private void notifyEnded() {
+        while (!endListeners.isEmpty()) {
+            loop.callbacks().execute(endListeners.peek());
+            endListeners.remove();
         }
     }
 

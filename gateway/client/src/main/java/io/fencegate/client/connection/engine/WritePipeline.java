@@ -210,7 +210,7 @@ public final class WritePipeline {
     }
 
     private void poll() {
-        if (!isClosed) {
+        if (!isClosed && !loop.isDamaged()) {
             writer.poll(responses, Integer.MAX_VALUE);
         }
     }
@@ -220,12 +220,13 @@ public final class WritePipeline {
     }
 
     private void timeOutOldest() {
-        final Write write = pending.remove();
+        final Write write = pending.element();
         final FencegateException failure = unanswered(write.sequence());
-        if (timedOut++ == 0) {
+        if (timedOut == 0) {
             loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, failure.getMessage());
         }
-        complete(write, null, failure);
+        completeOldest(null, failure);
+        timedOut++;
     }
 
     private FencegateException unanswered(final long sequence) {
@@ -236,11 +237,13 @@ public final class WritePipeline {
         if (timedOut > 0) {
             timedOut--;
         } else {
-            complete(pending.remove(), receipt, failure);
+            completeOldest(receipt, failure);
         }
     }
 
-    private void complete(final Write write, final Receipt receipt, final FencegateException failure) {
+    /** Removes the write last, so that a full heap cannot leave its caller without a result. */
+    private void completeOldest(final Receipt receipt, final FencegateException failure) {
+        final Write write = pending.element();
         if (write.future() != null) {
             unreported = unreported == null ? failure : unreported;
             hasGap |= failure instanceof RefusedException;
@@ -250,6 +253,7 @@ public final class WritePipeline {
             });
         }
         settle(write.result(), receipt, failure);
+        pending.remove();
     }
 
     private static void settle(

@@ -1,0 +1,42 @@
+package io.fencegate.client.connection.engine;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Lets the library's threads wait while the application has filled the heap. */
+public final class Heap {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int PROBE_LENGTH = 256 << 10;
+
+    /** Written so that the compiler keeps the allocation. */
+    private static volatile byte[] probe;
+
+    private Heap() {}
+
+    /** Initializes this class, which a full heap would prevent. */
+    static void prepare() {
+        isExhaustion(null);
+    }
+
+    /** The JDK wraps the error if it occurs while a lambda is linked or a class is initialized. */
+    static boolean isExhaustion(final Throwable failure) {
+        return failure != null
+                && (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError);
+    }
+
+    /**
+     * Sleeps briefly, and returns whether the heap has room then. Recovery should wait for that, since a class whose
+     * initialization fails can never be used again.
+     */
+    public static boolean pause() {
+        LockSupport.parkNanos(PAUSE_NS);
+        try {
+            probe = new byte[PROBE_LENGTH];
+            return true;
+        } catch (final OutOfMemoryError stillFull) {
+            return false;
+        } finally {
+            probe = null;
+        }
+    }
+}

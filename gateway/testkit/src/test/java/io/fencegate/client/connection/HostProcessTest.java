@@ -1,0 +1,213 @@
+package io.fencegate.client.connection;
+
+import static io.fencegate.client.connection.Background.await;
+import static io.fencegate.client.connection.Background.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testkit.FencegateExtension;
+import java.io.File;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A connection in an application that starts early, fills its heap or is unloaded. */
+@ExtendWith(FencegateExtension.class)
+class HostProcessTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void connectWaitsForTheLocalServer(final EmbeddedFencegate kit) throws Exception {
+        final String url = "fencegate:local?dir=" + directory;
+        assertTrue(assertThrows(NotReachableException.class, () -> FencegateConnection.connect(url + "&timeout=100ms"))
+                .getMessage()
+                .contains("No Fencegate is running"));
+        final Path published = kit.journalDirectory().resolveSibling("endpoints.properties");
+        final Future<FencegateConnection> early = whenRetrying(() -> FencegateConnection.connect(url + "&timeout=60s"));
+        Files.move(
+                Files.copy(published, directory.resolve("copy")),
+                directory.resolve("endpoints.properties"),
+                StandardCopyOption.ATOMIC_MOVE);
+        try (FencegateConnection gate = early.get()) {
+            assertTrue(gate.lock("early").tryLock());
+        }
+    }
+
+    @Test
+    void connectWaitsForANameToResolve(final EmbeddedFencegate kit) throws Exception {
+        final Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
+        run(
+                LateName.class,
+                kit.udpUrl().replace("127.0.0.1", "late.test") + "&timeout=60s",
+                "-Djdk.net.hosts.file=" + hosts,
+                "-Dsun.net.inetaddr.negative.ttl=0");
+    }
+
+    @Test
+    void anElectionOutlivesAFullHeap(final EmbeddedFencegate kit) throws Exception {
+        run(FullHeap.class, kit.udpUrl() + "&ttl=2s", "-Xmx32m");
+    }
+
+    @Test
+    void aClosedConnectionFreesItsClassLoader(final EmbeddedFencegate kit) throws Exception {
+        run(Unloading.class, kit.udpUrl());
+    }
+
+    private void run(final Class<?> main, final String url, final String... flags) throws Exception {
+        final Path output = directory.resolve("output");
+        final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Daeron.dir=" + directory.resolve("aeron"),
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(List.of(flags));
+        command.addAll(List.of(main.getName(), url));
+        final Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertTrue(process.waitFor(100, TimeUnit.SECONDS), Files.readString(output));
+            assertEquals(0, process.exitValue(), Files.readString(output));
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Starts a connect, and returns once its first attempt has failed. */
+    private static Future<FencegateConnection> whenRetrying(final Callable<FencegateConnection> connect)
+            throws InterruptedException {
+        final Future<FencegateConnection> connecting = Background.spawn(connect);
+        await(() -> connecting.isDone()
+                || Thread.getAllStackTraces().values().stream().anyMatch(HostProcessTest::isPausedInConnect));
+        return connecting;
+    }
+
+    private static boolean isPausedInConnect(final StackTraceElement[] stack) {
+        return stack.length > 2
+                && stack[1].getMethodName().equals("parkNanos")
+                && stack[2].getMethodName().equals("connect");
+    }
+
+    /** Adds the servers' name to its hosts file while it connects. */
+    static final class LateName {
+        private LateName() {}
+
+        public static void main(final String[] args) throws Exception {
+            final Future<FencegateConnection> early = whenRetrying(() -> FencegateConnection.connect(args[0]));
+            Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), "127.0.0.1 localhost late.test\n");
+            try (FencegateConnection gate = early.get();
+                    HeldLock held = gate.lock("late").acquire()) {
+                held.write(bytes("a"));
+            }
+        }
+    }
+
+    /** Keeps its heap full for longer than the TTL. */
+    static final class FullHeap {
+        private static final long FULL_NS = TimeUnit.SECONDS.toNanos(3);
+        private static Object hog;
+
+        private FullHeap() {}
+
+        public static void main(final String[] args) throws Exception {
+            try (FencegateConnection gate = FencegateConnection.connect(args[0])) {
+                final Candidate candidate = gate.election("heap").join(held -> held.write(bytes("elected")));
+                await(() -> gate.read("heap").isPresent());
+                final long token = gate.read("heap").orElseThrow().token();
+                final long beganNs = System.nanoTime();
+                while (System.nanoTime() - beganNs < FULL_NS) {
+                    fill();
+                }
+                hog = null;
+                await(candidate::isLeader);
+                await(() -> gate.read("heap").orElseThrow().token() > token);
+                gate.mutex("after").acquire().close();
+                await(() -> gate.state() == ConnectionState.CONNECTED);
+            }
+        }
+
+        private static void fill() {
+            for (int length = 1 << 16; length > 0; length >>= 4) {
+                try {
+                    while (true) {
+                        hog = new Object[] {hog, new byte[length]};
+                    }
+                } catch (final OutOfMemoryError ignored) {
+                    // A smaller array may still fit.
+                }
+            }
+        }
+    }
+
+    /** Runs {@link Application} on its main thread in a class loader of its own, as an application server does. */
+    static final class Unloading {
+        private Unloading() {}
+
+        public static void main(final String[] args) throws Exception {
+            final Reference<ClassLoader> loader = deploy(args[0]);
+            await(() -> {
+                System.gc();
+                return loader.refersTo(null);
+            });
+        }
+
+        private static Reference<ClassLoader> deploy(final String url) throws Exception {
+            final List<URL> path = new ArrayList<>();
+            for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+                path.add(Path.of(entry).toUri().toURL());
+            }
+            try (URLClassLoader loader =
+                    new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+                Thread.currentThread().setContextClassLoader(loader);
+                final Method start =
+                        loader.loadClass(Application.class.getName()).getDeclaredMethod("start", String.class);
+                start.setAccessible(true);
+                start.invoke(null, url);
+                Thread.currentThread().setContextClassLoader(null);
+                return new WeakReference<>(loader);
+            }
+        }
+    }
+
+    /** Uses each part of the API once. */
+    static final class Application {
+        private Application() {}
+
+        static void start(final String url) throws Exception {
+            try (FencegateConnection gate = FencegateConnection.connect(url).onStateChange(state -> {})) {
+                gate.election("unload").observe(leader -> {});
+                gate.election("unload").runAsLeader(held -> held.write(bytes("a")));
+                gate.election("unload").join(held -> {});
+                try (HeldLock held = gate.mutex("unload-async")
+                        .tryAcquireAsync(Duration.ofHours(1))
+                        .get()
+                        .orElseThrow()) {
+                    held.writeAsync(bytes("b")).get();
+                    held.read();
+                }
+            }
+        }
+    }
+}
