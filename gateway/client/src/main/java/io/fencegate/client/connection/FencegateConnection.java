@@ -258,5 +258,6 @@ public final class FencegateConnection implements AutoCloseable {
         if (!ResourceName.isValid(Objects.requireNonNull(name, "name"))) {
             throw new IllegalArgumentException("Invalid name '" + name + "': " + ResourceName.RULE);
         }
+        loop.log().checkNormalized(name);
     }
 }

@@ -50,6 +50,17 @@ class ReportingTest {
     }
 
     @Test
+    void aNameThatIsNotInNfcIsReportedOnceAndStaysItsOwnLock(final FencegateConnection gate) throws Exception {
+        gate.mutex("caf\u00e9").acquire().close();
+        assertEquals(List.of(), log.lines("NFC"));
+        try (HeldLock decomposed = gate.mutex("cafe\u0301").acquire()) {
+            assertTrue(gate.lock("caf\u00e9").tryLock());
+            assertFalse(gate.lock(decomposed.name()).tryLock());
+        }
+        assertEquals(1, log.lines("WARNING", "NFC", "resource=cafe\\u0301").size());
+    }
+
+    @Test
     void aSequencerOutageDoesNotLookLikeContention(
             final EmbeddedFencegate kit, final FencegateConnection gate, final FencegateConnection other)
             throws Exception {

@@ -1,8 +1,11 @@
 package io.fencegate.client.connection.engine;
 
+import io.fencegate.core.grant.ResourceName;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,6 +17,7 @@ public final class ClientLog {
     static final System.Logger LOGGER = System.getLogger("io.fencegate.client");
 
     private static final int MESSAGES_MAX = 10;
+    private static final int REPORTED_NAMES_MAX = 100;
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** The kinds of message that share a rate limit. */
@@ -21,10 +25,12 @@ public final class ClientLog {
         CONNECTION,
         LOST_LOCK,
         GIVE_UP,
-        MISUSE
+        MISUSE,
+        NAME
     }
 
     private final Map<Topic, Window> windows = new EnumMap<>(Topic.class);
+    private final Set<String> reportedNames = new HashSet<>();
     private final Callbacks callbacks;
 
     ClientLog(final Callbacks callbacks) {
@@ -39,6 +45,17 @@ public final class ClientLog {
         }
     }
 
+    /** Warns once about a name that is not in NFC, as {@link #warn} does. */
+    public void checkNormalized(final String name) {
+        ResourceName.normalizationWarning(name)
+                .filter(warning -> isFirstReport(name))
+                .ifPresent(warning -> warn(Topic.NAME, warning));
+    }
+
+    private synchronized boolean isFirstReport(final String name) {
+        return reportedNames.size() < REPORTED_NAMES_MAX && reportedNames.add(name);
+    }
+
     /** Logs in the background, in call order. */
     void post(final Level level, final Topic topic, final String message) {
         final String admitted = admit(topic, message);
@@ -48,7 +65,7 @@ public final class ClientLog {
     }
 
     private synchronized String admit(final Topic topic, final String message) {
-        return windows.computeIfAbsent(topic, unused -> new Window()).admit(message);
+        return windows.computeIfAbsent(topic, unused -> new Window()).admit(ResourceName.printable(message));
     }
 
     /** Counts one topic's messages. */
