@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Each acquire waits until the previous {@link HeldLock} is closed, even on the same thread, and has a new, higher
  * token. A mutex and a {@link FencedLock} with the same name exclude each other. Renewal, fencing and the exceptions of an
  * acquire are those of {@link FencedLock}. Keep a reference to the {@link HeldLock}: if it is garbage collected while
- * open, the lock is released with a warning.
+ * open, and no thread that is still alive acquired it with a blocking call, the lock is released with a warning.
  *
  * <p>Thread-safe. Within one connection, closing a handle happens-before the next acquire returns.
  */

@@ -123,13 +123,15 @@ class FencedMutexTest {
     void aHandleThatIsGarbageCollectedIsReleased(final FencegateConnection gate) throws Exception {
         final CompletableFuture<LockLostException> lost = new CompletableFuture<>();
         final HeldLock kept = spawn(gate.mutex("kept")::acquire).get();
-        gate.mutex("dropped", HOUR).acquire().onLost(lost::complete);
+        gate.mutex("until-exit").acquire();
+        gate.mutex("dropped", HOUR).acquireAsync().get().onLost(lost::complete);
         await(() -> {
             System.gc();
             return lost.isDone();
         });
         gate.mutex("dropped").acquire().close();
         assertTrue(kept.isHeld());
+        assertEquals(Optional.empty(), gate.mutex("until-exit").tryAcquire(Duration.ZERO));
     }
 
     private static long increment(final HeldLock held) {

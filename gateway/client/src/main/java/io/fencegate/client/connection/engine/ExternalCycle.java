@@ -84,7 +84,7 @@ final class ExternalCycle implements LockCycle {
         if (holder.lock() == null || loop.isReconnecting()) {
             return state;
         }
-        tenure = new Tenure(loop, holder.lock().grant(), holder, waiter.thread);
+        tenure = new Tenure(loop, holder.lock().grant(), holder, waiter);
         openedNs = nowNs;
         return State.OPENING;
     }

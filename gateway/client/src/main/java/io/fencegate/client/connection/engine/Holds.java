@@ -32,12 +32,17 @@ public final class Holds {
 
     private final List<Hold> open = new ArrayList<>();
     private final Thread owner;
+    private final Thread acquirer;
     private volatile int count;
     private volatile Hold handedOver;
     private Reference<Object> handles;
 
-    /** {@code owner} is null for a lock that is not tied to a thread, and so has only one hold. */
-    Holds(final Thread owner) {
+    /**
+     * {@code owner} is null for a lock that is not tied to a thread, and so has only one hold. {@code acquirer} is null
+     * after an asynchronous acquire.
+     */
+    Holds(final Thread owner, final Thread acquirer) {
+        this.acquirer = acquirer;
         this.owner = owner;
     }
 
@@ -70,9 +75,12 @@ public final class Holds {
         return pin;
     }
 
-    /** Whether neither a thread nor a handle is left that could give up the holds. */
+    /**
+     * Whether neither a thread nor a handle is left that could give up the holds. A live acquirer that has dropped its
+     * handle may mean to hold the lock until it exits.
+     */
     boolean isAbandoned() {
-        if (count == 0 || owner != null && owner.getState() != Thread.State.TERMINATED) {
+        if (count == 0 || acquirer != null && acquirer.getState() != Thread.State.TERMINATED) {
             return false;
         }
         return handles == null ? owner != null : handles.refersTo(null);

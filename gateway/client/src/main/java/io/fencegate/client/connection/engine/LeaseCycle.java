@@ -175,7 +175,7 @@ final class LeaseCycle implements LockCycle {
             return State.RELEASE;
         }
         try {
-            tenure = new Tenure(loop, lease, waiter.thread);
+            tenure = new Tenure(loop, lease, waiter);
         } catch (final IllegalStateException tooManyKeepers) {
             fail(new IllegalStateException(
                     "This connection holds too many locks to acquire " + name

@@ -91,7 +91,7 @@ public final class LockTable {
     /** Like {@link #acquire}, but returns at once. {@code value} makes the future's value from the tenure or null. */
     public <T> CompletableFuture<T> acquireAsync(
             final LockRequest request, final long waitNs, final Function<Tenure, T> value) {
-        final Waiter waiter = new Waiter(request, waitNs > 0);
+        final Waiter waiter = new Waiter(request, waitNs > 0, null);
         final AcquireFuture<T> future = new AcquireFuture<>(() -> updateIfWaiting(waiter, LockSlot::withdraw));
         final Runnable delivery = () -> deliver(waiter, future, value);
         try {
@@ -178,7 +178,7 @@ public final class LockTable {
     }
 
     private Waiter enqueue(final LockRequest request, final boolean mayWait) {
-        final Waiter waiter = new Waiter(request, mayWait);
+        final Waiter waiter = new Waiter(request, mayWait, Thread.currentThread());
         try {
             loop.update(() -> enqueue(waiter));
         } catch (final OutOfMemoryError full) {

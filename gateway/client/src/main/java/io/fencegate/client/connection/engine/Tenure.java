@@ -36,10 +36,10 @@ public final class Tenure {
     private String lossReason;
     private Throwable lossCause;
 
-    Tenure(final ClientLoop loop, final Lease lease, final Thread owner) {
+    Tenure(final ClientLoop loop, final Lease lease, final Waiter waiter) {
         this.loop = loop;
         this.grant = lease.grant();
-        this.holds = new Holds(owner);
+        this.holds = new Holds(waiter.thread, waiter.caller);
         this.isRenewalOverdue =
                 System.nanoTime() - lease.firstSentNs() > TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()) / 2;
         this.keeper = new LeaseRenewal(loop.client().keep(lease, new Renewals()));
@@ -47,10 +47,10 @@ public final class Tenure {
                 loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;
     }
 
-    Tenure(final ClientLoop loop, final Grant grant, final Renewal keeper, final Thread owner) {
+    Tenure(final ClientLoop loop, final Grant grant, final Renewal keeper, final Waiter waiter) {
         this.loop = loop;
         this.grant = grant;
-        this.holds = new Holds(owner);
+        this.holds = new Holds(waiter.thread, waiter.caller);
         this.keeper = keeper;
         this.writes =
                 loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;

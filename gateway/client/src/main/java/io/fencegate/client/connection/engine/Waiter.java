@@ -11,6 +11,9 @@ final class Waiter {
     /** The thread that will own the lock, or null if the lock is not reentrant. */
     final Thread thread;
 
+    /** The thread that receives the lock, or null for an asynchronous request. */
+    final Thread caller;
+
     /** Completes with the tenure, or with null if the lock is taken and the caller may not wait. */
     final CompletableFuture<Tenure> result = new CompletableFuture<>();
 
@@ -25,8 +28,9 @@ final class Waiter {
 
     private long floorSeen;
 
-    Waiter(final LockRequest request, final boolean mayWait) {
-        this.thread = request.isReentrant() ? Thread.currentThread() : null;
+    Waiter(final LockRequest request, final boolean mayWait, final Thread caller) {
+        this.thread = request.isReentrant() ? caller : null;
+        this.caller = caller;
         this.request = request;
         this.ttl = request.ttl();
         this.isTry = !mayWait;
