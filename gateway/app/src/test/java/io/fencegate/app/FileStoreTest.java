@@ -102,6 +102,14 @@ class FileStoreTest {
     }
 
     @Test
+    void aNameThatIsNotInNfcIsPrintedEscapedWithAWarning() {
+        final InProcess put = InProcess.run("file", "put", store.toString(), "cafe\u0301", "--token", "1");
+
+        assertEquals("PUBLISHED resource=cafe\\u0301 token=1 sequence=1\n", put.out());
+        assertTrue(put.err().contains("(NFC)"), put.err());
+    }
+
+    @Test
     void anEmptyDirectoryIsNoExistingStore() throws IOException {
         assertEquals("good", file("get", "--existing").out());
         store = Files.createDirectory(directory.resolve("empty"));

@@ -1,5 +1,6 @@
 package io.fencegate.app.file;
 
+import io.fencegate.app.calls.NameArgument;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
@@ -7,7 +8,6 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.StaleFileTokenException;
-import io.fencegate.core.grant.ResourceName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -45,9 +45,7 @@ abstract class StoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!ResourceName.isValid(name)) {
-            throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
-        }
+        NameArgument.check(name, terminal);
         try {
             run(mustExist ? FencedFileStore.existing(directory) : new FencedFileStore(directory), name);
             return ExitCode.DONE.code();
