@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -168,6 +169,38 @@ public abstract class LockServiceContract {
 
             assertEventually(usageOfOneHolder(), () -> usage(root));
             assertTrue(held.isHeld());
+        }
+    }
+
+    /** A waiter is numbered when it queues. Reclaims raise the gateway's floor, which is set directly here. */
+    @Test
+    void aWaiterWhoseTokenIsBelowTheFloorQueuesAgain() throws Exception {
+        final LockService service = newService(root);
+        final ExternalLock first = service.acquire("orders", TTL, false).orElseThrow();
+        final int margin = 30;
+        final long floor = first.grant().token() + margin;
+        fencegate.restartGateway(floor);
+        final CountDownLatch queueing = new CountDownLatch(1);
+        try (FencegateConnection connection = FencegateConnection.connect(fencegate.udpUrl(), (name, ttl, mayWait) -> {
+            if (mayWait) {
+                queueing.countDown();
+            }
+            return service.acquire(name, ttl, mayWait);
+        })) {
+            final CompletableFuture<HeldLock> waiter =
+                    connection.mutex("orders").acquireAsync();
+            queueing.await();
+            assertEventually(2, () -> usage(root).get("keys"));
+            for (int change = 0; change < margin; change++) {
+                service.acquire("other", TTL, false).orElseThrow().close();
+            }
+
+            first.close();
+
+            try (HeldLock held = waiter.get()) {
+                assertTrue(held.token() >= floor);
+                assertEquals(1, held.write(bytes("in time")).sequence());
+            }
         }
     }
 

@@ -70,9 +70,9 @@ class ZooKeeperLocksTest extends LockServiceContract {
         final FutureTask<Optional<ExternalLock>> abandoned =
                 new FutureTask<>(() -> service.acquire("orders", TTL, true));
         new Thread(abandoned).start();
-        assertEventually(Map.of("nodes", 2, "watchers", 1), () -> usage("/application/mixed"));
+        assertEventually(Map.of("keys", 2, "watchers", 1), () -> usage("/application/mixed"));
         abandoned.cancel(true);
-        assertEventually(Map.of("nodes", 1, "watchers", 0), () -> usage("/application/mixed"));
+        assertEventually(Map.of("keys", 1, "watchers", 0), () -> usage("/application/mixed"));
         mutex.release();
 
         try (ExternalLock held = service.acquire("orders", TTL, true).orElseThrow()) {
@@ -134,12 +134,12 @@ class ZooKeeperLocksTest extends LockServiceContract {
             }
         }
         final List<String> nodes = clients.get(0).getChildren().forPath(rootPath + "/locks/orders");
-        return Map.of("nodes", nodes.size(), "watchers", watchers);
+        return Map.of("keys", nodes.size(), "watchers", watchers);
     }
 
     @Override
     protected Map<String, Integer> usageOfOneHolder() {
-        return Map.of("nodes", 1, "watchers", 1);
+        return Map.of("keys", 1, "watchers", 1);
     }
 
     @Override
