@@ -95,9 +95,17 @@ class FullDiskTest {
                 rig.write(journal, 0, token, ++sequence, PAYLOAD);
                 journal.sync();
             }
+
+            journal.tend(System.nanoTime());
+            assertFalse(journal.appender().hasRoom(1), "once the lack of space is noticed");
+            raise(journal);
+            Files.delete(disk.resolve("others"));
+            assertEquals(0, run("sync", "-f", disk.toString()));
+            awaitSpace(journal);
+            rig.write(journal, 0, token, ++sequence, PAYLOAD);
         }
         assertNull(JournalVerifier.verify(path).violation());
-        assertEquals(22, JournalVerifier.verify(path).positionLast());
+        assertEquals(24, JournalVerifier.verify(path).positionLast());
     }
 
     /** A hole in the segment stands for the shared blocks that a snapshot leaves. */

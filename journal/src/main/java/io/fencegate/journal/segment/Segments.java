@@ -41,10 +41,13 @@ public final class Segments implements AutoCloseable {
     private final int length;
     private final long freeFloorBytes;
     private final boolean isSynced;
+    private final boolean refusesWhenExhausted;
     private final SegmentSync sync;
     private volatile Segment current;
     private volatile boolean isFull;
     private volatile boolean arePagesRefused;
+    private volatile boolean isExhausted;
+    private long spaceCheckedNs;
     private long triedNs;
     private long pagesTriedNs;
 
@@ -92,6 +95,8 @@ public final class Segments implements AutoCloseable {
             final int number) {
         this.maker = maker;
         this.store = store;
+        // A replica must apply what is committed, and its leader refuses writes for it.
+        refusesWhenExhausted = number == 1 && new FileSystemKind(store.type()).isCopyOnWrite();
         this.length = length & -PAGE_LENGTH;
         this.freeFloorBytes = freeFloorBytes;
         this.isSynced = isSynced;
@@ -174,6 +179,9 @@ public final class Segments implements AutoCloseable {
      * @return false if it must not be appended now
      */
     public boolean hasRoom(final int recordLength) {
+        if (isExhausted) {
+            return false;
+        }
         final Segment segment = current;
         if (arePagesRefused) {
             final int wanted = recordLength + FENCE_PAGES_LENGTH;
@@ -221,7 +229,27 @@ public final class Segments implements AutoCloseable {
      * @return work done
      */
     public int tend(final long nowNs) {
-        return prepare(nowNs) + preparePages(nowNs);
+        checkExhausted(nowNs);
+        return prepare(nowNs) + (isExhausted ? 0 : preparePages(nowNs));
+    }
+
+    /** Without free space, a copy-on-write file system takes milliseconds for each page that is written, or fails. */
+    private void checkExhausted(final long nowNs) {
+        if (!refusesWhenExhausted || nowNs - spaceCheckedNs < RETRY_INTERVAL_NS) {
+            return;
+        }
+        spaceCheckedNs = nowNs;
+        final boolean wasExhausted = isExhausted;
+        try {
+            isExhausted = store.getUsableSpace() < START_LENGTH;
+        } catch (final IOException e) {
+            isExhausted = true;
+        }
+        if (isExhausted && !wasExhausted) {
+            LOGGER.warn("the copy-on-write disk is full; writes are refused until there is space: store={}", store);
+        } else if (wasExhausted && !isExhausted) {
+            LOGGER.info("the copy-on-write disk has space again: store={}", store);
+        }
     }
 
     /**
@@ -400,7 +428,7 @@ public final class Segments implements AutoCloseable {
 
     /** Whether there is no space for a next segment, or for the pages of one. @return true until there is */
     public boolean isFull() {
-        return isFull || arePagesRefused;
+        return isFull || arePagesRefused || isExhausted;
     }
 
     /**
