@@ -67,9 +67,10 @@ class DeletedMemoryTest {
         assertLost(node);
     }
 
+    /** To repair its journal, the member restarts its own driver, which must not count as a deletion. */
     @Test
     @Tag("full")
-    void aMemberExitsAndRejoins() throws Exception {
+    void aMemberExitsAndRejoinsEvenWithADamagedJournal() throws Exception {
         final int port = FreePorts.inARow("localhost", 18);
         final String members =
                 "--set=gateway.members=localhost:%d,localhost:%d,localhost:%d".formatted(port, port + 6, port + 12);
@@ -84,7 +85,14 @@ class DeletedMemoryTest {
         delete("fencegate-gateway1-*");
 
         assertLost(servers.get(1));
-        ready(start("gateway", "--node=1", members, replicated));
+        try (Stream<Path> files = Files.list(directory.resolve("data/gateway/node1/journal"))) {
+            for (final Path file : files.toList()) {
+                if (file.getFileName().toString().startsWith("fence-")) {
+                    Files.writeString(file, "damaged".repeat(1000));
+                }
+            }
+        }
+        ready(start("gateway", "--node=1", members, replicated)).awaitErr("moved its journal");
     }
 
     private Spawned start(final String... args) throws IOException {
@@ -118,8 +126,9 @@ class DeletedMemoryTest {
 
     private String[] withDirectories(final String... args) throws IOException {
         final Path memory = Files.createDirectories(directory.resolve("memory"));
+        final String segments = "--set=journal.segment.length=1m";
         final Stream<String> common =
-                Stream.of("--dir=" + directory.resolve("data"), "--set=memory.directory=" + memory);
+                Stream.of("--dir=" + directory.resolve("data"), "--set=memory.directory=" + memory, segments);
         return Stream.concat(Stream.of(args), common).toArray(String[]::new);
     }
 }
