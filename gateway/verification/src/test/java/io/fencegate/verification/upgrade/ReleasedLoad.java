@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 /**
  * Runs on the released libraries: renews one lease, takes and releases another, and writes numbered records, without a pause.
  * Whatever goes wrong ends it. For each line of input it prints the number of its writes after 20 more; at "stop" it ends.
+ *
+ * <p>Its arguments are the driver's directory, the sequencer, the gateway, and whether to create and delete resources too,
+ * which the first release cannot.
  */
 final class ReleasedLoad {
     private static final Duration TTL = Duration.ofMinutes(1);
@@ -23,11 +26,13 @@ final class ReleasedLoad {
     private final FencegateClient client;
     private final Lease held;
     private final FencedWriter writer;
+    private final boolean deletes;
     private long writes;
     private long tokenLast;
 
-    private ReleasedLoad(final FencegateClient client) {
+    private ReleasedLoad(final FencegateClient client, final boolean deletes) {
         this.client = client;
+        this.deletes = deletes;
         held = client.acquire("orders", TTL, Duration.ZERO);
         writer = client.open(held.grant());
     }
@@ -35,11 +40,11 @@ final class ReleasedLoad {
     public static void main(final String[] args) throws IOException {
         final ClientConfig config = ClientConfig.of(args[0])
                 .withSequencer(args[1])
-                .withGateway("aeron:ipc")
+                .withGateway(args[2])
                 .withTimeouts(90 * SECOND_NS, SECOND_NS, 10 * SECOND_NS);
         final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (FencegateClient client = FencegateClient.connect(config)) {
-            final ReleasedLoad load = new ReleasedLoad(client);
+            final ReleasedLoad load = new ReleasedLoad(client, Boolean.parseBoolean(args[3]));
             do {
                 while (!in.ready()) {
                     load.step();
@@ -52,11 +57,17 @@ final class ReleasedLoad {
 
     private void step() {
         client.renew(held.grant(), TTL);
-        final Lease other = client.acquire("other", TTL, Duration.ZERO);
+        final Lease other = client.acquire(deletes ? "job-" + writes : "other", TTL, Duration.ZERO);
         if (other.token() <= tokenLast) {
             throw new IllegalStateException("token " + other.token() + " after " + tokenLast);
         }
         tokenLast = other.token();
+        if (deletes) {
+            try (FencedWriter job = client.open(other.grant())) {
+                job.write(new byte[1]);
+                job.delete();
+            }
+        }
         client.release(other.grant());
         writer.write(Long.toString(++writes).getBytes(StandardCharsets.UTF_8));
     }

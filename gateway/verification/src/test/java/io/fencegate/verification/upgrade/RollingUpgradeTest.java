@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.app.Fencegate;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.app.process.ChildProcess;
@@ -16,9 +17,15 @@ import io.fencegate.app.process.Stage;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.verification.harness.Await;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -28,30 +35,31 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes and a gateway go from the first release to this one, under a released client's load. */
+/** Servers go from an earlier release to this one, one at a time, under the load of that release's client. */
 @Tag("full")
-@Timeout(600)
+@Timeout(890)
 class RollingUpgradeTest {
     private static final int NODES = 3;
+    private static final int GATEWAY_PORTS = 6;
     private static final long TIMEOUT_MS = 120_000;
 
     @TempDir
     private Path release;
 
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path dataAndLogs;
+
     private Stage stage;
     private String members;
+    private String gatewayMembers;
     private ChildProcess load;
 
     @BeforeEach
-    void buildTheRelease() throws Exception {
-        stage = Stage.open(null, "fencegate-upgrade-");
-        Programs.run("released/build", release.toString());
-        final int port = FreePorts.inARow("localhost", NODES * MemberEndpoints.PORTS);
-        members = IntStream.range(0, NODES)
-                .mapToObj(node -> "localhost:" + (port + node * MemberEndpoints.PORTS))
-                .collect(Collectors.joining(","));
+    void prepare() {
+        stage = Stage.open(dataAndLogs, "unused");
         SealKeyFile.create(StateDirectory.sealKey(stage.directory()));
     }
 
@@ -61,14 +69,16 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void noLeaseOrWriteIsLostAndADowngradedNodeStops() {
+    void fromTheFirstReleaseNoLeaseOrWriteIsLostAndADowngradedNodeStops() throws Exception {
+        Programs.run("released/build", release.toString(), "a5046f1b");
+        members = addresses(MemberEndpoints.PORTS);
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
         final String endpoints = stage.awaitRole(nodes[0]).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
         final Role driver = stage.awaitRole(role(true, "driver"));
         final Role gateway = stage.awaitRole(role(true, "gateway", "--floor=0"));
         final String aeron = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
-        load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints));
+        load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, "aeron:ipc", "false"));
         progress("go");
         final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", "--sequencer=" + endpoints)
                 .strip();
@@ -88,12 +98,7 @@ class RollingUpgradeTest {
         gateway.process().close();
         stage.awaitRole(role(false, "gateway"));
 
-        final String written = LongStream.rangeClosed(1, progress("stop"))
-                .mapToObj(number -> number + "\n")
-                .collect(Collectors.joining());
-        assertEquals(
-                written,
-                Programs.fencegate("", "read", "orders", "--all", "--gateway=aeron:ipc", "--aeron-dir=" + aeron));
+        stopLoadAndReadItsWrites("aeron:ipc", aeron);
         Programs.fencegate("", "renew", ticket, "--sequencer=" + endpoints);
         Programs.fencegate("", "audit", "--verify", stage.directory().toString());
 
@@ -105,6 +110,103 @@ class RollingUpgradeTest {
                 .getMessage();
         assertFalse(downgraded.isAlive(), end);
         assertTrue(end.contains("onSessionMessage"), end);
+    }
+
+    @Test
+    void fromBa6cda11BothClustersKeepEveryLeaseAndWrite() throws Exception {
+        Programs.run("released/build", release.toString(), "ba6cda11");
+        members = addresses(MemberEndpoints.PORTS);
+        final ChildProcess[] nodes =
+                IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
+        final String endpoints = awaitAll(nodes).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+        gatewayMembers = addresses(GATEWAY_PORTS);
+        final ChildProcess[] gateways =
+                IntStream.range(0, NODES).mapToObj(node -> member(true, node)).toArray(ChildProcess[]::new);
+        final String channel = awaitAll(gateways).endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
+        final String aeron = stage.awaitRole(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, channel, "true"));
+        progress("go");
+        final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", "--sequencer=" + endpoints)
+                .strip();
+        final String[] write = {"write", "by-new-client", "--ticket=" + ticket, "--gateway=" + channel, memory()};
+        Programs.fencegate("old", write);
+
+        upgradeLeaderLast("sequencer", nodes, node -> node(false, node));
+        upgradeLeaderLast("gateway", gateways, node -> member(false, node));
+
+        stopLoadAndReadItsWrites(channel, aeron);
+        Programs.fencegate("", "renew", ticket, "--sequencer=" + endpoints);
+        final String receipt = Programs.fencegate("new", write).strip();
+        assertTrue(receipt.contains(" sequence=2 "), receipt);
+        assertJournalsAgreeUpTo(Long.parseLong(receipt.replaceFirst(".* position=", "")));
+    }
+
+    private void upgradeLeaderLast(
+            final String role, final ChildProcess[] processes, final IntFunction<ChildProcess> upgraded) {
+        final List<Integer> old = new ArrayList<>(List.of(0, 1, 2));
+        while (!old.isEmpty()) {
+            final List<String> stats = stat(role);
+            final Integer next = old.stream()
+                    .min(Comparator.comparing(node -> stats.get(node).contains("\"nodeRole\":\"LEADER\"")))
+                    .orElseThrow();
+            processes[next].close();
+            progress("go");
+            processes[next] = ready(upgraded.apply(next)).process();
+            progress("go");
+            old.remove(next);
+        }
+    }
+
+    private void stopLoadAndReadItsWrites(final String channel, final String aeron) {
+        final String written = LongStream.rangeClosed(1, progress("stop"))
+                .mapToObj(number -> number + "\n")
+                .collect(Collectors.joining());
+        assertEquals(
+                written,
+                Programs.fencegate("", "read", "orders", "--all", "--gateway=" + channel, "--aeron-dir=" + aeron));
+    }
+
+    private void assertJournalsAgreeUpTo(final long position) {
+        Await.until(
+                "every member has position " + position,
+                () -> stat("gateway").stream()
+                        .map(line -> line.replaceFirst(".*\"journalPosition\":(\\d+).*", "$1"))
+                        .allMatch(reached -> Long.parseLong(reached) >= position));
+        final Set<String> digests = new HashSet<>();
+        for (int node = 0; node < NODES; node++) {
+            final Path member = GatewayDirectory.member(stage.directory(), node);
+            assertTrue(Files.notExists(member.resolve("journal.damaged")), member + " set its journal aside");
+            assertTrue(Files.notExists(member.resolve("raft-aside")), member + " set its log aside");
+            Programs.fencegate("", "audit", "--verify", member.toString());
+            digests.add(Programs.fencegate("", "journal", "digest", member.toString(), "--from=1", "--to=" + position)
+                    .replaceFirst("(?s).*sha256=(\\w+).*", "$1"));
+        }
+        assertEquals(1, digests.size(), digests::toString);
+    }
+
+    /** One line for each member, in their order. */
+    private List<String> stat(final String role) {
+        final List<String> lines = Programs.fencegate(
+                        "", "stat", role, "--json", "--dir=" + stage.directory(), memory())
+                .lines()
+                .toList();
+        assertEquals(NODES, lines.size(), lines::toString);
+        return lines;
+    }
+
+    private Role ready(final ChildProcess process) {
+        return new Role(process, process.await(TIMEOUT_MS));
+    }
+
+    private Role awaitAll(final ChildProcess[] processes) {
+        return Stream.of(processes).map(this::ready).toList().get(0);
+    }
+
+    private static String addresses(final int portsEach) {
+        final int port = FreePorts.inARow("localhost", NODES * portsEach);
+        return IntStream.range(0, NODES)
+                .mapToObj(node -> "localhost:" + (port + node * portsEach))
+                .collect(Collectors.joining(","));
     }
 
     private long progress(final String word) {
@@ -125,6 +227,20 @@ class RollingUpgradeTest {
 
     private ChildProcess node(final boolean isReleased, final int node) {
         return role(isReleased, "sequencer", "--node=" + node, "--set=sequencer.members=" + members);
+    }
+
+    /** The table and the log are small, so that reclaims and snapshots happen on both releases. */
+    private ChildProcess member(final boolean isReleased, final int node) {
+        return role(
+                isReleased,
+                "gateway",
+                "--node=" + node,
+                "--floor=0",
+                "--set=journal.durability=replicated",
+                "--set=gateway.members=" + gatewayMembers,
+                "--set=gateway.snapshot.length=64k",
+                "--set=journal.segment.length=1m",
+                "--set=fences.capacity=16");
     }
 
     private ChildProcess role(final boolean isReleased, final String... args) {
