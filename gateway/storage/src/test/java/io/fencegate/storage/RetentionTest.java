@@ -45,7 +45,7 @@ class RetentionTest implements RecoveryHandler {
     void theJournalGrowsOnlyAsLongAsItIsTold() throws Exception {
         final JournalConfig all = new JournalConfig(temporary.resolve("all"), 1 << 20, 0, 64 << 10);
         final JournalConfig some = new JournalConfig(temporary.resolve("some"), 1 << 20, 0, 64 << 10)
-                .withRetained(5 << 19, JournalConfig.RETAINED_NS_ALL);
+                .withRetained(3 << 19, JournalConfig.RETAINED_NS_ALL);
         final JournalConfig young = new JournalConfig(temporary.resolve("young"), 1 << 20, 0, 64 << 10)
                 .withRetained(JournalConfig.RETAINED_BYTES_ALL, 1);
         assertEquals(List.of(1, 2, 3, 4), segmentsAfterWork(all));
@@ -105,7 +105,7 @@ class RetentionTest implements RecoveryHandler {
     @Test
     void oneFlippedBitInWhatACheckpointOrRetentionWroteEndsNoGateway() throws Exception {
         final JournalConfig config =
-                new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(3 << 19, JournalConfig.RETAINED_NS_ALL);
+                new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(1 << 19, JournalConfig.RETAINED_NS_ALL);
         final JournalDirectory directory = new JournalDirectory(temporary);
         try (Journal journal = Journal.open(config, this)) {
             final CheckpointAgent agent =
@@ -128,13 +128,13 @@ class RetentionTest implements RecoveryHandler {
     @Test
     void aFullDiskIsWhenOldHistoryGoes() throws Exception {
         final JournalConfig config =
-                new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(2 << 20, JournalConfig.RETAINED_NS_ALL);
+                new JournalConfig(temporary, 1 << 20, 0, 64 << 10).withRetained(1 << 20, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(config, this)) {
             fill(journal, SEGMENTS);
         }
         // Whatever is free, this gateway must leave more.
         final JournalConfig full = new JournalConfig(temporary, 1 << 20, Long.MAX_VALUE >> 1, 64 << 10)
-                .withRetained(2 << 20, JournalConfig.RETAINED_NS_ALL);
+                .withRetained(1 << 20, JournalConfig.RETAINED_NS_ALL);
         try (Journal journal = Journal.open(full, this)) {
             assertTrue(journal.isDiskFull());
             work(new CheckpointAgent(journal, full, () -> missed++, errors::add, () -> nowNs));
