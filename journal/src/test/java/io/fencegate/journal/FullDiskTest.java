@@ -98,14 +98,14 @@ class FullDiskTest {
 
             journal.tend(System.nanoTime());
             assertFalse(journal.appender().hasRoom(1), "once the lack of space is noticed");
-            raise(journal);
+            assertFalse(journal.appender().hasRoomForFence());
             Files.delete(disk.resolve("others"));
             assertEquals(0, run("sync", "-f", disk.toString()));
             awaitSpace(journal);
             rig.write(journal, 0, token, ++sequence, PAYLOAD);
         }
         assertNull(JournalVerifier.verify(path).violation());
-        assertEquals(24, JournalVerifier.verify(path).positionLast());
+        assertEquals(23, JournalVerifier.verify(path).positionLast());
     }
 
     /** A hole in the segment stands for the shared blocks that a snapshot leaves. */

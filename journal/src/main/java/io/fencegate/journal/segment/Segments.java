@@ -197,6 +197,10 @@ public final class Segments implements AutoCloseable {
      * @return false if it must not be appended now
      */
     public boolean hasRoomForFence(final int recordLength) {
+        if (isExhausted) {
+            // After a snapshot, even the space that is reserved for fences cannot be written.
+            return false;
+        }
         final Segment segment = current;
         if (arePagesRefused) {
             final boolean staysInSegment =
@@ -246,7 +250,7 @@ public final class Segments implements AutoCloseable {
             isExhausted = true;
         }
         if (isExhausted && !wasExhausted) {
-            LOGGER.warn("the copy-on-write disk is full; writes are refused until there is space: store={}", store);
+            LOGGER.warn("the copy-on-write disk is full; writes and new opens are refused: store={}", store);
         } else if (wasExhausted && !isExhausted) {
             LOGGER.info("the copy-on-write disk has space again: store={}", store);
         }
