@@ -92,6 +92,7 @@ public final class Journal implements AutoCloseable {
     /** Opens a journal; with {@code isRestoring}, one that no gateway may open yet. */
     static Journal open(
             final JournalConfig config, final Floor floor, final RecoveryHandler handler, final boolean isRestoring) {
+        BackupGuard.requireOutside(config.directory());
         final JournalDirectory directory = new JournalDirectory(config.directory());
         FileSystemKind.below(directory.root()).check(directory.root());
         if (!directory.holdsJournal() && !floor.isTold()) {

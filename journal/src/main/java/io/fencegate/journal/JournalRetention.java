@@ -124,6 +124,9 @@ public final class JournalRetention {
 
     /** The same in one step, however long it is. */
     Removed keepFrom(final long position) {
+        if (!isDryRun) {
+            BackupGuard.requireOutside(directory.root());
+        }
         while (true) {
             WriterLock.checkNotStarting(directory);
             final List<Long> trimmed = directory.trimmed();

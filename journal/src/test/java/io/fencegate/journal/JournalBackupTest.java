@@ -251,13 +251,14 @@ class JournalBackupTest {
             final JournalConfig config = JournalRig.config(path);
             assertRefused(() -> JournalCheckpoint.write(path, 0));
             assertRefused(() -> new JournalRepair(path).cutAt(10));
+            assertRefused(() -> new JournalRetention(path).keepFrom(50));
+            assertRefused(() -> Journal.open(config, HIGH, rig));
             assertRefused(() -> Journal.resume(config, rig));
             assertRefused(() -> JournalImport.run(path, JournalRig.config(restored), HIGH));
             assertRefused(() -> JournalImport.run(source, config, HIGH));
             assertRefused(() -> JournalRestore.prepare(backups, config));
             assertRefused(() -> JournalBackup.run(source, path.resolve("nested"), QUIET));
         }
-        assertRefused(() -> Journal.open(JournalRig.config(link), HIGH, rig));
         assertEquals(before, modificationTimes(backups));
     }
 

@@ -59,6 +59,7 @@ class BackupTest {
             assertRefused("journal", "import", journal.toString(), "--dir", path);
             assertRefused("restore", backups.toString(), "--floor", "9", "--dir", path);
             assertRefused("gateway", "--floor", "9", "--dir", path);
+            assertRefused("sequencer", "--dir", path);
             assertRefused("up", "--floor", "9", "--dir", path);
         }
         assertEquals(before, tree());

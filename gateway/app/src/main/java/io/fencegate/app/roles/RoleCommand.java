@@ -14,6 +14,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Assembly;
 import io.fencegate.app.launch.Endpoints;
 import io.fencegate.app.launch.Lifetime;
+import io.fencegate.app.launch.StateDirectory;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -125,6 +126,7 @@ public abstract class RoleCommand implements Callable<Integer> {
     }
 
     private Endpoints launched(final Configuration configuration, final Assembly assembly) {
+        StateDirectory.requireNoBackup(options.directory(terminal));
         final Progress progress = Progress.begin(terminal, role + " is still starting");
         try {
             return launch(configuration, options.directory(terminal), assembly);
