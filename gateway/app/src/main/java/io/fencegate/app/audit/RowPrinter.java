@@ -1,7 +1,7 @@
 package io.fencegate.app.audit;
 
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
@@ -50,7 +50,7 @@ final class RowPrinter {
         cell(Column.GENERATION, Long.toString(record.generation()));
         cell(Column.TIME, time(record.timestampNs()));
         cell(Column.KIND, record.isDeletion() ? "resourceDeleted" : word(kind));
-        cell(Column.RESOURCE, format == RowFormat.TABLE ? ResourceName.printable(resource) : resource);
+        cell(Column.RESOURCE, format == RowFormat.TABLE ? NameText.printable(resource) : resource);
         cell(Column.TOKEN, token);
         cell(Column.TERM, hasToken ? Long.toString(Token.term(record.token())) : "");
         cell(Column.SERIAL, hasToken ? Long.toString(Token.serial(record.token())) : "");

@@ -6,9 +6,9 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.AccessRules;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Right;
-import io.fencegate.core.grant.ResourceName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -106,8 +106,7 @@ public final class AccessCommand extends CallCommand {
         for (final AccessRule known : rules.rules()) {
             print(
                     json(known),
-                    String.format(
-                            ROW, known.principal(), ResourceName.printable(known.prefix()), labels(known.rights())));
+                    String.format(ROW, known.principal(), NameText.printable(known.prefix()), labels(known.rights())));
         }
         if (rules.rules().isEmpty()) {
             terminal().say("no access rules are set: every client has all rights");

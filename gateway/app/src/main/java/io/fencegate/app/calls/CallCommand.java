@@ -23,9 +23,9 @@ import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.link.FileAccess;
 import io.fencegate.client.login.Login;
 import io.fencegate.client.login.LoginFile;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
-import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
 import io.fencegate.core.grant.Verdict;
@@ -179,7 +179,7 @@ public abstract class CallCommand implements Callable<Integer> {
         if (output.json()) {
             terminal.print(json.toString());
         } else if (text != null) {
-            terminal.print(ResourceName.printable(text));
+            terminal.print(NameText.printable(text));
         }
     }
 

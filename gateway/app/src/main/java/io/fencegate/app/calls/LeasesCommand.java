@@ -7,8 +7,8 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.HolderText;
 import io.fencegate.client.session.lease.HeldLease;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.HolderIdentity;
-import io.fencegate.core.grant.ResourceName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -67,7 +67,7 @@ public final class LeasesCommand extends CallCommand {
                     Shapes.putIdentity(json, identity),
                     String.format(
                             ROW,
-                            ResourceName.printable(lease.resource()),
+                            NameText.printable(lease.resource()),
                             Shapes.clientId(lease.holder()),
                             Shapes.token(lease.token()),
                             lease.remainingMs() + " ms",

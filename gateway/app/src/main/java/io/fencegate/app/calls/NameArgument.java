@@ -4,6 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.exec.Invocation;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.ResourceName;
 
 /** Checks a resource name that was given on the command line. */
@@ -23,7 +24,7 @@ public final class NameArgument {
         if (!ResourceName.isValid(name) || Invocation.hasReplacedBytes(name)) {
             throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
         }
-        ResourceName.normalizationWarning(name).ifPresent(terminal::say);
+        NameText.normalizationWarning(name).ifPresent(terminal::say);
         return name;
     }
 }

@@ -3,8 +3,8 @@ package io.fencegate.app.calls;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.client.Receipt;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.grant.Verdict;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +72,7 @@ final class ReceiptPrinter implements Consumer<Receipt> {
 
     private static String head(final Verdict verdict, final Grant grant, final boolean isJson) {
         if (!isJson) {
-            return verdict + " resource=" + ResourceName.printable(grant.resource()) + " token=" + Shapes.token(grant);
+            return verdict + " resource=" + NameText.printable(grant.resource()) + " token=" + Shapes.token(grant);
         }
         final JsonObject fields =
                 new JsonObject().put("verdict", verdict.name()).put("resource", grant.resource());

@@ -1,7 +1,7 @@
 package io.fencegate.app.cli;
 
 import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -132,7 +132,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
     private int report(final ExitCode code, final String text, final JsonObject details, final boolean json) {
         // A connection string in the wrong place is quoted like any other argument.
-        final String message = ResourceName.printable(URL_LOGIN.matcher(text).replaceAll("$1***@"));
+        final String message = NameText.printable(URL_LOGIN.matcher(text).replaceAll("$1***@"));
         final boolean isTold = json && details != null && isPrinted(details.put("message", message));
         if (json && !isTold) {
             final String line = new JsonObject()

@@ -1,6 +1,6 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -55,7 +55,7 @@ public final class Progress implements AutoCloseable {
      */
     public void now(final String next) {
         synchronized (lock) {
-            what = ResourceName.printable(next);
+            what = NameText.printable(next);
         }
     }
 

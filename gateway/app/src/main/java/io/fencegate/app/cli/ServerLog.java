@@ -1,7 +1,7 @@
 package io.fencegate.app.cli;
 
 import io.fencegate.app.config.LogFormat;
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -51,8 +51,7 @@ public final class ServerLog implements AutoCloseable {
      */
     public static void write(final PrintStream err, final Level level, final String message) {
         final ServerLog log = current;
-        err.println(
-                log != null && log.err == err ? log.line(level, message) : PREFIX + ResourceName.printable(message));
+        err.println(log != null && log.err == err ? log.line(level, message) : PREFIX + NameText.printable(message));
         err.flush();
     }
 
@@ -94,7 +93,7 @@ public final class ServerLog implements AutoCloseable {
     }
 
     private String line(final Level level, final String text) {
-        final String message = ResourceName.printable(text);
+        final String message = NameText.printable(text);
         final String time = TIME.format(Instant.now());
         if (format == LogFormat.JSON) {
             return new JsonObject()

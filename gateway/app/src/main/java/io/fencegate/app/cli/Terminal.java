@@ -1,6 +1,6 @@
 package io.fencegate.app.cli;
 
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -109,7 +109,7 @@ public record Terminal(
      * @param message a sentence
      */
     public void complain(final String message) {
-        err.println(screen.err(Paint.RED, "fencegate:") + " " + ResourceName.printable(message));
+        err.println(screen.err(Paint.RED, "fencegate:") + " " + NameText.printable(message));
         err.flush();
     }
 

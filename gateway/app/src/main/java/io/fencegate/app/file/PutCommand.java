@@ -9,7 +9,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.exec.UserCommand;
 import io.fencegate.client.file.FencedFile;
 import io.fencegate.client.file.FencedFileStore;
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -156,7 +156,7 @@ public final class PutCommand extends StoreCommand {
                                         .putExact("token", token)
                                         .put("sequence", sequence)
                                         .toString()
-                                : "PUBLISHED resource=" + ResourceName.printable(resource) + " token=" + token
+                                : "PUBLISHED resource=" + NameText.printable(resource) + " token=" + token
                                         + " sequence=" + sequence);
     }
 }

@@ -7,7 +7,7 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.journal.BackupGuard;
 import io.fencegate.journal.JournalInUseException;
 import io.fencegate.journal.JournalLoss;
@@ -185,7 +185,7 @@ public final class RepairCommand implements Callable<Integer> {
                                     .put("sequence", resource.sequence())
                                     .put("emptied", resource.isEmptied())
                                     .toString()
-                            : word + ": resource=" + ResourceName.printable(resource.resource()) + " writes="
+                            : word + ": resource=" + NameText.printable(resource.resource()) + " writes="
                                     + resource.writes() + " token="
                                     + Shapes.token(resource.token()) + " sequence=" + resource.sequence()
                                     + (resource.isEmptied() ? " emptied=true" : ""));

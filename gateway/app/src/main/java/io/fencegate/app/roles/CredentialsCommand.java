@@ -8,9 +8,9 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.launch.Admissions;
 import io.fencegate.app.launch.OwnerFile;
 import io.fencegate.client.login.Login;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
-import io.fencegate.core.grant.ResourceName;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.LoginVerifier;
 import java.io.IOException;
@@ -124,7 +124,7 @@ public final class CredentialsCommand implements Callable<Integer> {
             if (!beginning.isEmpty()) {
                 json.put("prefix", beginning);
             }
-            final String text = beginning.isEmpty() ? known : known + " prefix=" + ResourceName.printable(beginning);
+            final String text = beginning.isEmpty() ? known : known + " prefix=" + NameText.printable(beginning);
             terminal.print(output.json() ? json.toString() : text);
         }
     }
@@ -165,7 +165,7 @@ public final class CredentialsCommand implements Callable<Integer> {
         String text = "added=" + principal.name() + " file=" + file;
         if (!beginning.isEmpty()) {
             json.put("prefix", beginning);
-            text += " prefix=" + ResourceName.printable(beginning);
+            text += " prefix=" + NameText.printable(beginning);
         }
         if (client != null) {
             json.put("client", client.toString());

@@ -1,6 +1,6 @@
 package io.fencegate.app.timeline;
 
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ final class Names {
             return known == null ? OTHERS : known;
         }
         numbers.put(name, names.size());
-        names.add(ResourceName.printable(name));
+        names.add(NameText.printable(name));
         return names.size() - 1;
     }
 }

@@ -1,6 +1,6 @@
 package io.fencegate.client.error;
 
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 
 /**
  * The unchecked base class of the client's failures. Messages are for people and may change; programs should use the
@@ -13,13 +13,13 @@ public abstract class FencegateException extends RuntimeException {
     private final String details;
 
     FencegateException(final String message, final Throwable cause) {
-        super(ResourceName.printable(message), cause);
+        super(NameText.printable(message), cause);
         this.details = getMessage();
     }
 
     FencegateException(final Explanation explanation, final String details, final Throwable cause) {
-        super(ResourceName.printable(explanation.message(details)), cause);
-        this.details = ResourceName.printable(details);
+        super(NameText.printable(explanation.message(details)), cause);
+        this.details = NameText.printable(details);
     }
 
     /**

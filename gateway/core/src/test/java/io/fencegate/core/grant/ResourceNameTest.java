@@ -137,22 +137,6 @@ final class ResourceNameTest {
         assertTrue(valid > 10_000);
     }
 
-    @Test
-    void onlyWhatNormalizationWouldChangeIsEscaped() {
-        assertEquals("caf\u00e9 \u6771\u4eac", ResourceName.printable("caf\u00e9 \u6771\u4eac"));
-        assertEquals("\u00e9t\u00e9/cafe\\u0301", ResourceName.printable("\u00e9t\u00e9/cafe\u0301"));
-        assertEquals("\\u212b", ResourceName.printable("\u212b"), "the Angstrom sign has no combining mark");
-        assertEquals("\\u1112\\u1161\\u11ab", ResourceName.printable("\u1112\u1161\u11ab"), "decomposed Hangul");
-        assertEquals("\\ud87e\\udc00", ResourceName.printable("\ud87e\udc00"), "outside the basic plane");
-    }
-
-    @Test
-    void onlyANameThatIsNotInNfcHasAWarning() {
-        assertTrue(ResourceName.normalizationWarning("caf\u00e9").isEmpty());
-        final String warning = ResourceName.normalizationWarning("cafe\u0301").orElseThrow();
-        assertTrue(warning.contains("resource=cafe\\u0301; it is a different resource from caf\u00e9,"), warning);
-    }
-
     private static boolean isNameByTheJdk(final byte[] bytes) {
         try {
             return StandardCharsets.UTF_8

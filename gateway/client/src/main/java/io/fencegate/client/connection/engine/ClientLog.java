@@ -1,6 +1,6 @@
 package io.fencegate.client.connection.engine;
 
-import io.fencegate.core.grant.ResourceName;
+import io.fencegate.codecs.text.NameText;
 import java.lang.System.Logger.Level;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ public final class ClientLog {
 
     /** Warns once about a name that is not in NFC, as {@link #warn} does. */
     public void checkNormalized(final String name) {
-        ResourceName.normalizationWarning(name)
+        NameText.normalizationWarning(name)
                 .filter(warning -> isFirstReport(name))
                 .ifPresent(warning -> warn(Topic.NAME, warning));
     }
@@ -65,7 +65,7 @@ public final class ClientLog {
     }
 
     private synchronized String admit(final Topic topic, final String message) {
-        return windows.computeIfAbsent(topic, unused -> new Window()).admit(ResourceName.printable(message));
+        return windows.computeIfAbsent(topic, unused -> new Window()).admit(NameText.printable(message));
     }
 
     /** Counts one topic's messages. */
