@@ -23,6 +23,13 @@ public final class MountNamespace {
     private static final List<String> UNSHARE = List.of("unshare", "--mount", "--propagation", "private");
     private static final List<Path> DEVICES = List.of(Path.of("/dev/fuse"), Path.of("/dev/loop-control"));
 
+    /** The command is the first process of a PID namespace, so the kernel kills all servers when it ends. */
+    private static final List<String> ISOLATED = List.of("--net", "--pid", "--fork", "--kill-child", "--mount-proc");
+
+    /** The heap holds the whole history. A performance data file would be named after PID 1 and collide. */
+    private static final List<String> ISOLATED_JVM_FLAGS =
+            List.of("-Xmx4g", "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1");
+
     private MountNamespace() {}
 
     /** Why nothing can be mounted here. @return null if it can */
@@ -55,15 +62,29 @@ public final class MountNamespace {
     }
 
     /**
-     * Runs a command again, with {@code --inside}, and in further namespaces.
+     * Runs a command again, with {@code --inside}, in private network and PID namespaces too.
      *
      * @param terminal receives its output
      * @param spec the parsed command
-     * @param unshareOptions further options of {@code unshare}
-     * @param jvmFlags flags that override those of this JVM
      * @return its exit code
      */
-    public static int run(
+    public static int runIsolated(final Terminal terminal, final CommandSpec spec) {
+        return run(terminal, spec, ISOLATED, ISOLATED_JVM_FLAGS);
+    }
+
+    /**
+     * Called first by a command that {@link #runIsolated} has started. Makes it end with its parent.
+     *
+     * @throws CommandException USAGE if it was started in another way
+     */
+    public static void enterIsolated() {
+        if (ProcessHandle.current().pid() != 1) {
+            throw new CommandException(ExitCode.USAGE, "--inside is for internal use; leave it out");
+        }
+        endWithParent();
+    }
+
+    private static int run(
             final Terminal terminal,
             final CommandSpec spec,
             final List<String> unshareOptions,

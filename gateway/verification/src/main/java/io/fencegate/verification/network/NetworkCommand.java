@@ -42,12 +42,6 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
         })
 public final class NetworkCommand implements Callable<Integer> {
-    /** The command is the first process of a PID namespace, so the kernel kills all members when it ends. */
-    private static final List<String> NAMESPACES = List.of("--net", "--pid", "--fork", "--kill-child", "--mount-proc");
-
-    /** The heap holds the whole history. A performance data file would be named after PID 1 and collide. */
-    private static final List<String> JVM_FLAGS = List.of("-Xmx4g", "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1");
-
     private final Terminal terminal;
 
     @Spec
@@ -141,14 +135,11 @@ public final class NetworkCommand implements Callable<Integer> {
         if (keep != null) {
             Stage.open(keep, "").close();
         }
-        return MountNamespace.run(terminal, spec, NAMESPACES, JVM_FLAGS);
+        return MountNamespace.runIsolated(terminal, spec);
     }
 
     private int runInside(final List<Fault> faults) {
-        if (ProcessHandle.current().pid() != 1) {
-            throw new CommandException(ExitCode.USAGE, "--inside is for internal use; leave it out");
-        }
-        MountNamespace.endWithParent();
+        MountNamespace.enterIsolated();
         final long drawn = seed.draw();
         final Random random = new Random(drawn);
         final List<Fault> plan = count == null ? faults : Fault.draw(faults, count, random);

@@ -6,7 +6,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** A command of the fault lab that was run. Immutable. */
 public record ChaosRun(int exitCode, String out, String err) {
@@ -21,5 +23,12 @@ public record ChaosRun(int exitCode, String out, String err) {
                 Map.of());
         final int exitCode = Verification.run(terminal, args);
         return new ChaosRun(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the counts of a command that prints one line of them. */
+    public Map<String, Integer> summary() {
+        return Arrays.stream(out.strip().split(" "))
+                .map(pair -> pair.split("="))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> Integer.parseInt(pair[1])));
     }
 }

@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.ChaosRun;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,9 +33,7 @@ class NetworkIT {
         final ChaosRun run = ChaosRun.of("chaos", "network", "--seed", "1", "--only", String.join(",", only));
 
         assertEquals(0, run.exitCode(), run::toString);
-        final Map<String, Integer> summary = Arrays.stream(run.out().strip().split(" "))
-                .map(pair -> pair.split("="))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> Integer.parseInt(pair[1])));
+        final Map<String, Integer> summary = run.summary();
         assertEquals(faults.size(), summary.get("faults"));
         assertTrue(summary.get("acknowledged") > 100, run::toString);
         assertEquals(0, summary.get("lost"));

@@ -42,9 +42,7 @@ public final class Deployment {
      */
     public Deployment(final int size, final boolean hasFakeClocks, final Map<String, String> settings) {
         this.size = size;
-        Shell.run("mount", "-t", "tmpfs", "run", "/run");
-        Shell.run("mount", "-t", "tmpfs", "shm", "/dev/shm");
-        Shell.run("mkdir", ROOT.toString());
+        mountRoot();
         network = new Network(size);
         installation = new Installation(ROOT.resolve("product"));
         SealKeyFile.create(StateDirectory.sealKey(ROOT));
@@ -67,6 +65,13 @@ public final class Deployment {
                             host -> all.get(host).server(),
                             host -> all.get(host).aeronDirectory()));
         }
+    }
+
+    /** Creates {@link #ROOT}, and shared memory that only the run can see. */
+    public static void mountRoot() {
+        Shell.run("mount", "-t", "tmpfs", "run", "/run");
+        Shell.run("mount", "-t", "tmpfs", "shm", "/dev/shm");
+        Shell.run("mkdir", ROOT.toString());
     }
 
     private List<String> options(final Service service, final Map<String, String> overrides) {

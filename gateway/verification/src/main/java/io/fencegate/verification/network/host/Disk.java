@@ -14,14 +14,14 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
-/** One member's data directory, a tmpfs of its own. Not thread-safe. */
+/** One server's data directory, a tmpfs of its own. Not thread-safe. */
 public final class Disk {
     private static final String SIZE = "size=4g";
 
     private final Path root;
 
     /** Mounts an empty disk. */
-    Disk(final Path root) {
+    public Disk(final Path root) {
         this.root = root;
         Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", SIZE, "disk", root.toString());
     }
@@ -37,14 +37,7 @@ public final class Disk {
         if (files.getFreeSpace() == 0) {
             return;
         }
-        // The remount fails if the member has written more in the meantime.
-        Await.system(
-                () -> Shell.tryRun(
-                        "mount",
-                        "-o",
-                        "remount,size=" + (files.getTotalSpace() - files.getFreeSpace() + (64 << 10)),
-                        root.toString()),
-                "the disk to shrink");
+        shrink(64 << 10);
         try (FileChannel rest =
                 FileChannel.open(root.resolve("ballast"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (files.getFreeSpace() > 0) {
@@ -55,7 +48,20 @@ public final class Disk {
         }
     }
 
-    /** Undoes {@link #fill}. */
+    /** Leaves the given free space, by shrinking the file system. */
+    public void shrink(final long freeBytes) {
+        final File files = root.toFile();
+        // The remount fails if the server has written more in the meantime.
+        Await.system(
+                () -> Shell.tryRun(
+                        "mount",
+                        "-o",
+                        "remount,size=" + (files.getTotalSpace() - files.getFreeSpace() + freeBytes),
+                        root.toString()),
+                "the disk to shrink");
+    }
+
+    /** Undoes {@link #fill} and {@link #shrink}. */
     public void free() {
         Shell.run("mount", "-o", "remount," + SIZE, root.toString());
         IoUtil.delete(root.resolve("ballast").toFile(), false);

@@ -13,10 +13,14 @@ import java.util.List;
 public final class Installation {
     private final Path home;
 
-    /** Copies launcher, jars and profiles into a new directory. */
+    /** Copies launcher, jars and profiles of this checkout into a new directory. */
     public Installation(final Path home) {
+        this(home, checkout());
+    }
+
+    /** Copies launcher, jars and profiles of a built checkout into a new directory. */
+    public Installation(final Path home, final Path checkout) {
         this.home = home;
-        final Path checkout = checkout();
         Shell.run(
                 "install",
                 "-D",
