@@ -3,6 +3,7 @@ package io.fencegate.verification;
 import io.fencegate.app.Program;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.capacity.CapacityCommand;
+import io.fencegate.verification.combined.CombinedCommand;
 import io.fencegate.verification.diskfull.DiskfullCommand;
 import io.fencegate.verification.flips.FlipsCommand;
 import io.fencegate.verification.floods.FloodsCommand;
@@ -42,6 +43,7 @@ public final class Verification extends Program {
                                 "chaos",
                                 new CommandLine(new ChaosCommand())
                                         .addSubcommand(new CapacityCommand(terminal))
+                                        .addSubcommand(new CombinedCommand(terminal))
                                         .addSubcommand(new DiskfullCommand(terminal))
                                         .addSubcommand(new FlipsCommand(terminal))
                                         .addSubcommand(new FloodsCommand(terminal))

@@ -1,0 +1,185 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.system.Gateway;
+import io.fencegate.verification.combined.system.Invocation;
+import io.fencegate.verification.combined.system.Product;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** Backs up a partition and restores it. Every backup is restored and compared with the model. Not thread-safe. */
+final class BackupSteps {
+    /** More than a segment. */
+    private static final int WRITES_PER_SEGMENT = 350;
+
+    /** A command may wait for the backup that is paused. */
+    private static final long PAUSE_MS = 10_000;
+
+    private final List<Path> all = new ArrayList<>();
+    private final PartitionRun partition;
+    private final Product product;
+    private final ServerSteps servers;
+    private final Random random;
+    private int targets;
+    private Backup newest;
+
+    private record Backup(Path directory, ContentCheck.Range range) {}
+
+    BackupSteps(final PartitionRun partition, final ServerSteps servers, final Random random) {
+        this.partition = partition;
+        this.servers = servers;
+        this.random = random;
+        product = partition.product();
+    }
+
+    /** Returns the number of backups that were made, restored and compared. */
+    int count() {
+        return all.size();
+    }
+
+    /** A backup while the load runs, and nothing else happens. */
+    void backUp() {
+        final long acknowledged = partition.model().positionLast();
+        compare(start(servers.anyNode()), acknowledged);
+    }
+
+    /** A backup that is paused before it copies segments, while a checkpoint and retention remove those it chose. */
+    void backUpAcrossRetention() {
+        final Gateway.Node node = servers.anyNode();
+        product.finish(servers.startCheckpoint(node.journal())).requireSuccess();
+        partition.awaitWrites(2 * WRITES_PER_SEGMENT);
+        final long acknowledged = partition.model().positionLast();
+        final Invocation backup = start(node);
+        final BackupPause pause = pause(backup, "fence-");
+        finishBeside(pause, servers.startRetention(node.journal(), acknowledged));
+        compare(backup, acknowledged);
+    }
+
+    /** A backup that is paused at any step, while its gateway is restarted, checkpointed or trimmed. */
+    void backUpInterrupted() {
+        final Gateway.Node node = servers.anyNode();
+        final long acknowledged = partition.model().positionLast();
+        final Invocation backup = start(node);
+        final BackupPause pause = pause(backup, BackupPause.STEPS.get(random.nextInt(BackupPause.STEPS.size())));
+        if (random.nextBoolean()) {
+            servers.restart(List.of(node), random.nextBoolean());
+        }
+        partition.awaitWrites(1 + random.nextInt(WRITES_PER_SEGMENT));
+        finishBeside(
+                pause,
+                random.nextBoolean()
+                        ? servers.startCheckpoint(node.journal())
+                        : servers.startRetention(
+                                node.journal(), partition.model().positionLast()));
+        compare(backup, acknowledged);
+    }
+
+    private void finishBeside(final BackupPause pause, final Invocation command) {
+        product.awaitAtMost(PAUSE_MS, command::hasEnded);
+        pause.resume();
+        product.finish(command).requireSuccess();
+    }
+
+    /** A backup of a node that is stopped. The other members acknowledge more writes meanwhile. */
+    void backUpStopped() {
+        final Gateway gateway = partition.gateway();
+        final Gateway.Node node = servers.anyNode();
+        gateway.stop(List.of(node), random.nextBoolean());
+        if (gateway.isReplicated()) {
+            partition.awaitWrites(1);
+        }
+        final long acknowledged = partition.model().positionLast();
+        final Invocation backup = product.finish(start(node));
+        gateway.start();
+        final boolean hasWarned = gateway.isReplicated() && backup.out().contains("\"complete\":false");
+        compare(backup, hasWarned ? 0 : acknowledged);
+    }
+
+    /** Loses every disk, and restores the newest backup. The load keeps its connection. */
+    void restore() {
+        if (newest == null) {
+            backUp();
+            partition.awaitWrites(1);
+        }
+        partition.pauseLoad();
+        partition.followers().close();
+        final Gateway lost = partition.gateway();
+        lost.stop(lost.nodes(), false);
+        final Gateway restored = partition.newGateway(lost.nodes().size(), false);
+        if (restored.isReplicated()) {
+            try (Gateway single = partition.newTrialGateway()) {
+                final String floor = Invocation.field(restoreInto(single, newest.directory), "floorText");
+                servers.importInto(restored, single.nodes().get(0).journal(), List.of("--floor", floor));
+            }
+        } else {
+            restoreInto(restored, target());
+        }
+        partition.model().restore(newest.range.positionFirst(), newest.range.positionLast());
+        partition.switchTo(restored);
+        partition.load().expectRestore();
+        newest = null;
+        targets++;
+    }
+
+    /** Points the commands that change a journal at a backup. They must refuse, and every backup must still verify. */
+    void verifyAll() {
+        if (all.isEmpty()) {
+            return;
+        }
+        final Path any = all.get(random.nextInt(all.size()));
+        for (final Invocation change : List.of(
+                servers.startCheckpoint(any), product.start("journal", "retain", any, "--before", Long.MAX_VALUE))) {
+            if (product.finish(change).process().exitCode() != ExitCode.USAGE.code()) {
+                throw Product.violation(change + " did not refuse a backup: " + change.out() + " " + change.err());
+            }
+        }
+        all.forEach(backup -> product.run("audit", "--verify", backup));
+    }
+
+    /** After a restore, the journal may be behind the newest backup, and so needs another target. */
+    private Path target() {
+        return product.root().resolve("backups" + partition.model().index() + "-" + targets);
+    }
+
+    private Invocation start(final Gateway.Node node) {
+        return product.start("backup", node.disk().root(), target(), "--json");
+    }
+
+    private BackupPause pause(final Invocation backup, final String step) {
+        return new BackupPause(backup, target(), step, product.root().resolve("log"));
+    }
+
+    /** Waits for a backup that must reach a position, restores it to a gateway of its own, and compares that. */
+    private void compare(final Invocation backup, final long acknowledged) {
+        final Path directory =
+                Path.of(Invocation.field(product.finish(backup).requireSuccess().out(), "backup"));
+        partition.pauseLoad();
+        final ContentCheck.Range range = ContentCheck.checkJournal(directory.resolve("journal"), partition.model());
+        if (range.positionLast() < acknowledged) {
+            throw Product.violation(backup + " ends at position " + range.positionLast() + ", but " + acknowledged
+                    + " was acknowledged before it began: " + backup.out());
+        }
+        partition.checkRetained(range.positionFirst());
+        try (Gateway trial = partition.newTrialGateway()) {
+            restoreInto(trial, directory);
+            trial.start();
+            partition.contents().checkGateway(trial, partition.model(), range.positionLast());
+        }
+        all.add(directory);
+        newest = new Backup(directory, range);
+    }
+
+    private String restoreInto(final Gateway gateway, final Path backup) {
+        return product.run(
+                        "restore",
+                        backup,
+                        List.of("--json", "--timeout", "1m"),
+                        List.of("--sequencer", "0=" + Product.SEQUENCER),
+                        List.of("--dir", gateway.nodes().get(0).disk().root()),
+                        gateway.options())
+                .out();
+    }
+}

@@ -1,0 +1,154 @@
+package io.fencegate.verification.combined;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.process.Stage;
+import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.ResultLine;
+import io.fencegate.verification.harness.SeedOption;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Installation;
+import io.fencegate.verification.network.host.Network;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code chaos combined}: the packaged product's features used together, against a model of its contents. */
+@Command(
+        name = "combined",
+        description = {
+            "Test the packaged product's features together.",
+            "Clients write, delete and follow on a single and a replicated partition, while checkpoints, retention,"
+                    + " backups, restores, imports, full disks, stops and kills happen in random order. The gateways,"
+                    + " the followers and every backup are compared with a model. Needs root, nftables and iproute2."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate chaos combined --minutes 30",
+            "",
+            "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
+        })
+public final class CombinedCommand implements Callable<Integer> {
+    private static final int STEPS_PER_ROUND = 30;
+
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private SeedOption seed;
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "Start rounds of 30 random steps, each with the next seed, for this long; default: one"
+                    + " short round.")
+    private Integer minutes;
+
+    @Option(names = "--checkout", paramLabel = "DIR", description = "Test the product built in another checkout.")
+    private Path checkout;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DIR",
+            description = "Save the logs, disks and backups of a failed round in this new directory.")
+    private Path keep;
+
+    @Option(names = "--inside", hidden = true, description = "Set once the command runs in its namespaces.")
+    private boolean inside;
+
+    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
+    private String profile;
+
+    /**
+     * Creates the command.
+     *
+     * @param terminal receives its output
+     */
+    public CombinedCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (minutes != null && minutes < 1) {
+            throw new CommandException(ExitCode.USAGE, "the time must be at least 1: --minutes " + minutes);
+        }
+        if (inside) {
+            return runInside();
+        }
+        final String obstacle = Network.obstacle();
+        if (obstacle != null) {
+            throw new CommandException(ExitCode.NOT_REACHABLE, "SKIPPED: " + obstacle);
+        }
+        if (keep != null) {
+            Stage.open(keep, "").close();
+        }
+        return MountNamespace.runIsolated(terminal, spec);
+    }
+
+    private int runInside() {
+        MountNamespace.enterIsolated();
+        Deployment.mountRoot();
+        Shell.run("ip", "link", "set", "lo", "up");
+        final Path home = Deployment.ROOT.resolve("product");
+        final Installation installation = checkout == null ? new Installation(home) : new Installation(home, checkout);
+        final long fromNs = System.nanoTime();
+        final long first = seed.draw();
+        final Totals totals = new Totals();
+        int rounds = 0;
+        try (MediaDriver driver = Drivers.launchOwn(Configuration.of(Settings.own(), List.of()))) {
+            do {
+                runRound(installation, driver.aeronDirectoryName(), first + rounds++, totals);
+            } while (minutes != null && System.nanoTime() - fromNs < TimeUnit.MINUTES.toNanos(minutes));
+        }
+        final ResultLine summary = new ResultLine()
+                .with("seed", first)
+                .with("rounds", rounds)
+                .with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
+        terminal.print(totals.addTo(summary).line(output.json()));
+        return ExitCode.DONE.code();
+    }
+
+    private void runRound(
+            final Installation installation, final String aeronDirectory, final long roundSeed, final Totals totals) {
+        // The first numbers of Random differ little between neighbouring seeds.
+        final Random random = new Random(new Random(roundSeed).nextLong());
+        final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
+        terminal.say("round: seed=" + roundSeed + " settings=" + plan.settings());
+        final Path root = Deployment.ROOT.resolve("round" + roundSeed);
+        Shell.run("mkdir", root.toString());
+        final Product product = new Product(installation, root);
+        try {
+            new Round(terminal, product, new ContentCheck(product, aeronDirectory), plan, random).run(totals);
+        } catch (final RuntimeException failed) {
+            if (keep != null) {
+                Shell.tryRun("cp", "-a", "--sparse=always", root + "/.", keep.toString());
+            }
+            throw failed;
+        }
+        IoUtil.delete(root.toFile(), true);
+    }
+}

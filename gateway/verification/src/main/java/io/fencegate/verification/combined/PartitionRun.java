@@ -1,0 +1,165 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.app.config.Settings;
+import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.client.Followers;
+import io.fencegate.verification.combined.client.WriteLoad;
+import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.combined.system.Gateway;
+import io.fencegate.verification.combined.system.Product;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** One partition with its gateway, its clients and the model of its contents. Not thread-safe. */
+final class PartitionRun implements AutoCloseable {
+    private static final int PORT_FIRST = 13200;
+    private static final int PORTS_PER_PARTITION = 100;
+
+    private final Product product;
+    private final ContentCheck contents;
+    private final Map<String, String> settings;
+    private final PartitionModel model;
+    private final WriteLoad load;
+    private final Followers followers;
+    private Gateway gateway;
+    private int gateways;
+
+    /** Starts nothing yet. The settings apply to each of the partition's gateways. */
+    PartitionRun(
+            final Product product,
+            final ContentCheck contents,
+            final int index,
+            final Map<String, String> settings,
+            final Random random) {
+        this.product = product;
+        this.contents = contents;
+        this.settings = settings;
+        model = new PartitionModel(index);
+        load = new WriteLoad(model, random);
+        followers = new Followers(product, model);
+        product.whileWaiting(load::check);
+    }
+
+    Product product() {
+        return product;
+    }
+
+    ContentCheck contents() {
+        return contents;
+    }
+
+    PartitionModel model() {
+        return model;
+    }
+
+    WriteLoad load() {
+        return load;
+    }
+
+    Followers followers() {
+        return followers;
+    }
+
+    Gateway gateway() {
+        return gateway;
+    }
+
+    /** Returns a stopped gateway with empty disks at the partition's address. */
+    Gateway newGateway(final int size, final boolean isNew) {
+        return newGateway(size, portOf(model.index()), isNew);
+    }
+
+    /** Returns a stopped single gateway with an empty disk at an address that the load does not know. */
+    Gateway newTrialGateway() {
+        return newGateway(1, portOf(PartitionModel.COUNT), false);
+    }
+
+    private Gateway newGateway(final int size, final int port, final boolean isNew) {
+        final String name = "partition" + model.index() + "-gateway" + ++gateways;
+        return new Gateway(product, new Gateway.Layout(name, model.index(), size, port, isNew, settings));
+    }
+
+    /** Starts a gateway in place of the current one. The load must be paused, and reconnects only to new addresses. */
+    void switchTo(final Gateway next) {
+        final boolean isMoved = gateway == null || !gateway.addresses().equals(next.addresses());
+        followers.close();
+        if (gateway != null) {
+            gateway.close();
+        }
+        gateway = next;
+        gateway.start();
+        if (isMoved) {
+            load.connect(url());
+        }
+        followers.follow(gateway);
+    }
+
+    /** The load uses the names of this partition only, so the first address of any other will do. */
+    private String url() {
+        return "fencegate://" + Product.SEQUENCER + "?timeout=5s&gateway="
+                + IntStream.range(0, PartitionModel.COUNT)
+                        .mapToObj(index -> index == model.index() ? gateway.addresses() : "127.0.0.1:" + portOf(index))
+                        .collect(Collectors.joining(";"));
+    }
+
+    private static int portOf(final int partition) {
+        return PORT_FIRST + partition * PORTS_PER_PARTITION;
+    }
+
+    /** Returns once the load has no call in progress. */
+    void pauseLoad() {
+        product.await("the load to pause", load::tryPause);
+    }
+
+    /** Resumes the load, and returns once a number of further writes are acknowledged. */
+    void awaitWrites(final int count) {
+        final long target = load.acknowledged() + count;
+        load.resume();
+        product.await(count + " writes to be acknowledged", () -> load.acknowledged() >= target);
+    }
+
+    /** Compares the gateway and the followers with the model. */
+    void check() {
+        pauseLoad();
+        contents.checkGateway(gateway, model, model.positionLast());
+        followers.check(() -> ContentCheck.positionFirst(gateway));
+        checkRetained(ContentCheck.positionFirst(gateway));
+    }
+
+    /** Checks that no history is missing but what retention was allowed to remove. */
+    void checkRetained(final long positionFirst) {
+        if (settings.containsKey(Settings.JOURNAL_RETAIN_LENGTH.name())) {
+            model.allowTrim(positionFirst);
+        }
+        if (positionFirst > model.trimmedBefore()) {
+            throw Product.violation("history starts at position " + positionFirst
+                    + ", but retention was to keep everything from " + model.trimmedBefore());
+        }
+    }
+
+    /** Stops the gateway once each of its journals has every acknowledged record, and has them verified. */
+    void stopAndVerify() {
+        pauseLoad();
+        for (final Gateway.Node node : gateway.nodes()) {
+            product.await(
+                    node.process() + " to catch up",
+                    () -> ContentCheck.checkJournal(node.journal(), model).positionLast() >= model.positionLast());
+        }
+        followers.close();
+        gateway.stop(gateway.nodes(), true);
+        final List<Gateway.Node> nodes = gateway.nodes();
+        nodes.forEach(node -> product.run("audit", "--verify", node.journal()));
+    }
+
+    @Override
+    public void close() {
+        load.close();
+        followers.close();
+        if (gateway != null) {
+            gateway.close();
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.app.config.Settings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The settings and steps of one round. Both partitions begin with a single gateway. The first keeps it, and the second
+ * is replicated from its first import on.
+ *
+ * @param settings the settings of all gateways
+ * @param entries the steps in order
+ */
+record Plan(Map<String, String> settings, List<Entry> entries) {
+    private static final int SINGLE = 0;
+    private static final int REPLICATED = 1;
+
+    /** The steps that have found faults on a replicated gateway, and the ones that these depend on. */
+    private static final List<Step> SHORT_REPLICATED =
+            List.of(Step.RETAIN, Step.KILL, Step.RESTART_ON_FULL_DISK, Step.BACKUP_STOPPED, Step.RESTORE);
+
+    private static final List<Step> SHORT_SINGLE =
+            List.of(Step.CHECKPOINT, Step.STOP, Step.KILL, Step.FILL_DISK, Step.BACKUP_ACROSS_RETENTION, Step.RESTORE);
+
+    /** A step, and the partition that it happens to. */
+    record Entry(int partition, Step step) {
+        @Override
+        public String toString() {
+            return step + " of partition " + partition;
+        }
+    }
+
+    /** Returns a short round, in which every feature meets the others. */
+    static Plan brief(final Random random) {
+        final List<Entry> entries = new ArrayList<>();
+        SHORT_SINGLE.forEach(step -> entries.add(new Entry(SINGLE, step)));
+        SHORT_REPLICATED.forEach(step -> entries.add(new Entry(REPLICATED, step)));
+        Collections.shuffle(entries, random);
+        entries.add(0, new Entry(REPLICATED, Step.IMPORT));
+        return new Plan(smallLimits(), entries);
+    }
+
+    /** Returns a round whose settings and steps are drawn at random. */
+    static Plan draw(final int count, final Random random) {
+        final Map<String, String> settings = smallLimits();
+        settings.put(Settings.JOURNAL_DURABILITY.name(), random.nextBoolean() ? "process" : "disk");
+        if (random.nextInt(3) == 0) {
+            settings.put(Settings.JOURNAL_RETAIN_LENGTH.name(), "6m");
+        }
+        final List<Step> weighted = Stream.of(Step.values())
+                .flatMap(step -> Collections.nCopies(step.weight(), step).stream())
+                .toList();
+        final List<Entry> entries = new ArrayList<>();
+        while (entries.size() < count - 1) {
+            final Step step = weighted.get(random.nextInt(weighted.size()));
+            entries.add(new Entry(step == Step.IMPORT || random.nextInt(5) < 3 ? REPLICATED : SINGLE, step));
+        }
+        entries.add(random.nextInt(1 + count / 5), new Entry(REPLICATED, Step.IMPORT));
+        return new Plan(settings, entries);
+    }
+
+    /** With the defaults, a light load would never fill a segment, the fence table or the Raft log. */
+    private static Map<String, String> smallLimits() {
+        return new TreeMap<>(Map.of(
+                Settings.JOURNAL_SEGMENT_LENGTH.name(), "1m",
+                Settings.FENCES_CAPACITY.name(), "8",
+                Settings.GATEWAY_SNAPSHOT_LENGTH.name(), "1m",
+                Settings.GATEWAY_LOG_BUDGET.name(), "2m",
+                Settings.GATEWAY_WARM_UP.name(), "0",
+                Settings.CLUSTER_LEADER_TIMEOUT.name(), "2s"));
+    }
+}

@@ -1,0 +1,143 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.verification.combined.system.Gateway;
+import io.fencegate.verification.combined.system.Invocation;
+import io.fencegate.verification.combined.system.Product;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+
+/** What operators and faults do to a running gateway. Each step leaves it running. Not thread-safe. */
+final class ServerSteps {
+    private static final int MEMBERS = 3;
+    private static final long FULL_DISK_MS = 8_000;
+
+    private final PartitionRun partition;
+    private final Product product;
+    private final Random random;
+
+    ServerSteps(final PartitionRun partition, final Random random) {
+        this.partition = partition;
+        this.random = random;
+        product = partition.product();
+    }
+
+    /** Returns the single gateway's node, or any member. */
+    Gateway.Node anyNode() {
+        final List<Gateway.Node> nodes = partition.gateway().nodes();
+        return nodes.get(random.nextInt(nodes.size()));
+    }
+
+    private List<Gateway.Node> oneOrAllNodes() {
+        return random.nextBoolean() ? List.of(anyNode()) : partition.gateway().nodes();
+    }
+
+    /** Starts a checkpoint of a journal. */
+    Invocation startCheckpoint(final Path journal) {
+        return product.start("journal", "checkpoint", journal);
+    }
+
+    void checkpoint() {
+        product.finish(startCheckpoint(anyNode().journal())).requireSuccess();
+    }
+
+    /** Starts to remove the history before a position. */
+    Invocation startRetention(final Path journal, final long before) {
+        partition.model().allowTrim(before);
+        return product.start("journal", "retain", journal, "--before", before);
+    }
+
+    void retain() {
+        final long before = 1 + random.nextLong(partition.model().positionLast());
+        for (final Gateway.Node node : oneOrAllNodes()) {
+            product.finish(startRetention(node.journal(), before)).requireSuccess();
+        }
+    }
+
+    /** Stops one or all nodes, with SIGTERM or SIGKILL, and starts them again. */
+    void restart(final boolean isClean) {
+        restart(oneOrAllNodes(), isClean);
+    }
+
+    void restart(final List<Gateway.Node> nodes, final boolean isClean) {
+        if (random.nextInt(4) == 0) {
+            partition.pauseLoad();
+        }
+        partition.gateway().stop(nodes, isClean);
+        partition.gateway().start();
+    }
+
+    /** Restarts every node while its disk is below the reserve and nobody writes, and then frees space. */
+    void restartOnFullDisk() {
+        final Gateway gateway = partition.gateway();
+        partition.pauseLoad();
+        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.RESERVE_BYTES / 2));
+        for (int restarts = random.nextInt(4) == 0 ? 2 : 1; restarts > 0; restarts--) {
+            gateway.stop(gateway.nodes(), random.nextBoolean());
+            gateway.start();
+        }
+        gateway.nodes().forEach(node -> node.disk().free());
+        // The gateway looks for space ten times a second. An open before that would use the segment of its start.
+        product.awaitAtMost(1_000, () -> false);
+    }
+
+    /** Keeps every disk below the reserve until a write is refused. */
+    void exhaustReserve() {
+        final Gateway gateway = partition.gateway();
+        final long refused = partition.load().refusedAsFull();
+        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.RESERVE_BYTES / 2));
+        product.await("a write to be refused", () -> partition.load().refusedAsFull() > refused);
+        if (random.nextBoolean()) {
+            restart(random.nextBoolean());
+        }
+        gateway.nodes().forEach(node -> node.disk().free());
+    }
+
+    /** Leaves one disk no byte. A single gateway must keep running, and a member may stop. */
+    void fillDisk() {
+        final Gateway gateway = partition.gateway();
+        final Gateway.Node node = anyNode();
+        final long refused = partition.load().refusedAsFull();
+        if (gateway.isReplicated()) {
+            node.process().tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
+        }
+        // Sealing a segment frees space, so the disk is filled repeatedly.
+        product.awaitAtMost(FULL_DISK_MS, () -> {
+            node.disk().fill();
+            return node.process().isDown() || partition.load().refusedAsFull() > refused;
+        });
+        node.disk().free();
+        if (gateway.isReplicated()) {
+            // It may be about to exit.
+            gateway.stop(List.of(node), false);
+            node.process().tolerate();
+            gateway.start();
+        }
+    }
+
+    /** Imports a single gateway into a replicated one, or moves a replicated one to new members. */
+    void importJournal() {
+        final Gateway source = partition.gateway();
+        partition.stopAndVerify();
+        final Gateway target = partition.newGateway(MEMBERS, false);
+        importInto(target, anyNode().journal(), source.isReplicated() ? List.of("--floor", "0") : List.of());
+        partition.switchTo(target);
+    }
+
+    /** Imports a journal into any member of an empty gateway. */
+    void importInto(final Gateway target, final Path journal, final List<String> floor) {
+        final int member = random.nextInt(MEMBERS);
+        final Gateway.Node node = target.nodes().get(member);
+        product.run(
+                "journal",
+                "import",
+                journal,
+                "--node",
+                member,
+                "--dir",
+                node.disk().root(),
+                floor,
+                target.options());
+    }
+}

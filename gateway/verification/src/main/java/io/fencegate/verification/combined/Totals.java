@@ -1,0 +1,39 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.harness.ResultLine;
+
+/** Counts what a run has exercised, so that one that did nothing cannot pass for a test. Not thread-safe. */
+final class Totals {
+    private long steps;
+    private long acknowledged;
+    private long refusedAsFull;
+    private long followed;
+    private long backups;
+    private long reclaims;
+    private long trimmed;
+
+    void onStep() {
+        steps++;
+    }
+
+    /** Adds a partition at the end of its round, with what one of its journals then holds. */
+    void add(final PartitionRun partition, final int backupCount, final ContentCheck.Range journal) {
+        acknowledged += partition.load().acknowledged();
+        refusedAsFull += partition.load().refusedAsFull();
+        followed += partition.followers().printed();
+        backups += backupCount;
+        reclaims += journal.reclaims();
+        trimmed += journal.positionFirst() - 1;
+    }
+
+    ResultLine addTo(final ResultLine line) {
+        return line.with("steps", steps)
+                .with("acknowledged", acknowledged)
+                .with("refusedAsFull", refusedAsFull)
+                .with("followed", followed)
+                .with("backupsRestored", backups)
+                .with("reclaimsRetained", reclaims)
+                .with("trimmed", trimmed);
+    }
+}

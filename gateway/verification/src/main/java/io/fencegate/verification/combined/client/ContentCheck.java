@@ -1,0 +1,174 @@
+package io.fencegate.verification.combined.client;
+
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.LastRecord;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.replay.RecordReplay;
+import io.fencegate.client.replay.ReplayRange;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.journal.JournalReader;
+import io.fencegate.journal.JournalTrimmedException;
+import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.recovery.RecordView;
+import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.combined.model.ResourceModel;
+import io.fencegate.verification.combined.model.StoredRecord;
+import io.fencegate.verification.combined.system.Gateway;
+import io.fencegate.verification.combined.system.Product;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.agrona.DirectBuffer;
+
+/** Compares what a gateway serves, and what a journal stores, with the model. Failures are thrown as a VIOLATION. */
+public final class ContentCheck {
+    private static final int POLL_LIMIT = 4096;
+
+    private final Product product;
+    private final String aeronDirectory;
+
+    /**
+     * What a journal holds.
+     *
+     * @param positionFirst the first position that retention has kept
+     * @param positionLast the last position
+     * @param reclaims the number of reclaimed fences
+     */
+    public record Range(long positionFirst, long positionLast, long reclaims) {}
+
+    /** Creates a check whose clients use the given media driver. */
+    public ContentCheck(final Product product, final String aeronDirectory) {
+        this.product = product;
+        this.aeronDirectory = aeronDirectory;
+    }
+
+    /** Reads and replays every resource at a gateway that nobody writes to, and whose journal ends at a position. */
+    public void checkGateway(final Gateway gateway, final PartitionModel model, final long positionLast) {
+        try (FencegateClient client =
+                FencegateClient.connect(ClientConfig.of(aeronDirectory).withGateway(gateway.channel()))) {
+            for (final ResourceModel resource : model.resources()) {
+                product.await(
+                        "a replay of " + resource.name(), () -> tryCheck(client, gateway, resource, positionLast));
+            }
+        }
+    }
+
+    private static boolean tryCheck(
+            final FencegateClient client, final Gateway gateway, final ResourceModel resource, final long to) {
+        final String source = "the gateway at " + gateway.addresses();
+        try {
+            resource.checkLast(source, read(client, resource.name()), to);
+            final List<StoredRecord> records = replay(client, resource.name());
+            resource.checkHistory(source, records, positionFirst(gateway), to);
+            return true;
+        } catch (final NotReachableException electing) {
+            return false;
+        } catch (final FencegateException failed) {
+            if (failed instanceof RefusedException refused && refused.verdict() == Verdict.TRIMMED) {
+                // Automatic retention can overtake a replay.
+                return false;
+            }
+            throw Product.violation(source + " cannot serve " + resource.name() + ": " + failed.getMessage());
+        }
+    }
+
+    private static Optional<StoredRecord> read(final FencegateClient client, final String name) {
+        try {
+            final LastRecord last = client.read(name);
+            return Optional.of(new StoredRecord(last.token(), last.position(), StoredRecord.contentOf(last.payload())));
+        } catch (final RefusedException refused) {
+            requireEmpty(refused);
+            return Optional.empty();
+        }
+    }
+
+    private static List<StoredRecord> replay(final FencegateClient client, final String name) {
+        final List<StoredRecord> records = new ArrayList<>();
+        try (RecordReplay replay = client.replay(ReplayRange.of(name))) {
+            replay.readAll(record ->
+                    records.add(stored(record.token(), record.position(), record.isDeletion(), record.payload())));
+        } catch (final RefusedException refused) {
+            requireEmpty(refused);
+        }
+        return records;
+    }
+
+    private static void requireEmpty(final RefusedException refused) {
+        if (refused.verdict() != Verdict.NO_RECORD && refused.verdict() != Verdict.UNKNOWN_RESOURCE) {
+            throw refused;
+        }
+    }
+
+    /** Returns the first position that every journal of a gateway has kept. */
+    public static long positionFirst(final Gateway gateway) {
+        long first = 1;
+        for (final Gateway.Node node : gateway.nodes()) {
+            try (JournalReader reader = JournalReader.open(node.journal())) {
+                first = Math.max(first, reader.positionFirst());
+            }
+        }
+        return first;
+    }
+
+    /** Checks that a journal holds every acknowledged record between its first and last position, and no other. */
+    public static Range checkJournal(final Path journal, final PartitionModel model) {
+        while (true) {
+            try {
+                return readJournal(journal, model);
+            } catch (final JournalTrimmedException overtaken) {
+                // Automatic retention was faster.
+            } catch (final JournalCorruptException damaged) {
+                throw Product.violation("the journal " + journal + " cannot be read: " + damaged.getMessage());
+            }
+        }
+    }
+
+    private static Range readJournal(final Path journal, final PartitionModel model) {
+        final Map<String, List<StoredRecord>> records = new HashMap<>();
+        final long[] reclaims = {0};
+        try (JournalReader reader = JournalReader.open(journal)) {
+            int count;
+            do {
+                count = reader.poll(
+                        record -> {
+                            if (record.kind() == RecordView.Kind.WRITE_ACCEPTED) {
+                                records.computeIfAbsent(reader.resource(record), name -> new ArrayList<>())
+                                        .add(stored(
+                                                record.token(),
+                                                record.position(),
+                                                record.isDeletion(),
+                                                record.bytes()));
+                            }
+                            reclaims[0] += record.kind() == RecordView.Kind.FENCE_RECLAIMED ? 1 : 0;
+                        },
+                        POLL_LIMIT);
+            } while (count > 0);
+            final Range range = new Range(reader.positionFirst(), reader.position(), reclaims[0]);
+            for (final ResourceModel resource : model.resources()) {
+                final List<StoredRecord> own = records.remove(resource.name());
+                resource.checkHistory(
+                        "the journal " + journal,
+                        own == null ? List.of() : own,
+                        range.positionFirst,
+                        range.positionLast);
+            }
+            if (!records.isEmpty()) {
+                throw Product.violation("the journal " + journal + " has records of other names: " + records.keySet());
+            }
+            return range;
+        }
+    }
+
+    private static StoredRecord stored(
+            final long token, final long position, final boolean isDeletion, final DirectBuffer buffer) {
+        final byte[] payload = new byte[buffer.capacity()];
+        buffer.getBytes(0, payload);
+        return new StoredRecord(token, position, isDeletion ? StoredRecord.DELETION : StoredRecord.contentOf(payload));
+    }
+}

@@ -1,0 +1,67 @@
+package io.fencegate.verification.combined.client;
+
+import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.combined.model.ResourceModel;
+import io.fencegate.verification.combined.system.Gateway;
+import io.fencegate.verification.combined.system.Product;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** The followers of one partition: one of its busiest resource, and one of a quiet one. Not thread-safe. */
+public final class Followers implements AutoCloseable {
+    private final List<Follower> followers = new ArrayList<>();
+    private final Product product;
+    private final PartitionModel model;
+    private Gateway gateway;
+    private long printed;
+
+    /** Starts no follower yet. */
+    public Followers(final Product product, final PartitionModel model) {
+        this.product = product;
+        this.model = model;
+    }
+
+    /** Replaces the followers by new ones at a gateway. */
+    public void follow(final Gateway followed) {
+        close();
+        gateway = followed;
+        followers.add(start(model.resources().get(0)));
+        followers.add(start(model.resources().get(PartitionModel.RESOURCES - 2)));
+    }
+
+    /**
+     * Waits until each follower has caught up, and checks it. The load must be paused.
+     *
+     * @param positionFirst supplies the first position that retention has kept
+     */
+    public void check(final LongSupplier positionFirst) {
+        for (int i = 0; i < followers.size(); i++) {
+            final Follower follower = followers.get(i);
+            product.await(follower + " to catch up", follower::isCaughtUp);
+            if (follower.hasEnded()) {
+                follower.checkExit(positionFirst.getAsLong());
+                printed += follower.checkPrinted();
+                followers.set(i, start(follower.resource()));
+            } else {
+                follower.checkPrinted();
+            }
+        }
+    }
+
+    /** Returns the number of records that the followers that have ended have printed. */
+    public long printed() {
+        return printed;
+    }
+
+    @Override
+    public void close() {
+        followers.forEach(Follower::close);
+        printed += followers.stream().mapToInt(Follower::checkPrinted).sum();
+        followers.clear();
+    }
+
+    private Follower start(final ResourceModel resource) {
+        return new Follower(product, gateway, resource, model.positionLast() + 1);
+    }
+}

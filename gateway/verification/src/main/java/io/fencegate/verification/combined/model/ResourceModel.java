@@ -1,0 +1,107 @@
+package io.fencegate.verification.combined.model;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one resource must contain: its writes in the order in which they were sent. The checks throw a {@link
+ * CommandException} with VIOLATION. Thread-safe.
+ */
+public final class ResourceModel {
+    private final String name;
+    private final List<Write> writes = new ArrayList<>();
+
+    /** Creates the model of a resource without records. */
+    public ResourceModel(final String name) {
+        this.name = name;
+    }
+
+    /** Returns the resource's name. */
+    public String name() {
+        return name;
+    }
+
+    /** Adds a write that is about to be sent. It is in doubt until its outcome is recorded. */
+    public synchronized Write add(final long token, final long content) {
+        final Write write = new Write(token, content);
+        writes.add(write);
+        return write;
+    }
+
+    /** Returns the position of the last acknowledged write or deletion, or 0. */
+    public synchronized long positionLast() {
+        for (int i = writes.size() - 1; i >= 0; i--) {
+            if (writes.get(i).position() > 0) {
+                return writes.get(i).position();
+            }
+        }
+        return 0;
+    }
+
+    /** Drops the writes after a position, as a restore does. */
+    public synchronized void truncate(final long positionLast) {
+        writes.stream().filter(write -> write.position() > positionLast).forEach(Write::onAbsent);
+    }
+
+    /**
+     * Checks that the records were all written, are in order without a repeat, and include every write that was
+     * acknowledged between two positions.
+     *
+     * @param source where the records come from, for the message
+     */
+    public synchronized void checkHistory(
+            final String source, final List<StoredRecord> records, final long from, final long to) {
+        int next = 0;
+        for (final StoredRecord record : records) {
+            final int found = indexOf(record, next);
+            if (found < 0) {
+                throw violation(source, "has a record that was not written, or is out of order: " + record);
+            }
+            checkNoneRequired(source, writes.subList(next, found), from, to);
+            next = found + 1;
+        }
+        checkNoneRequired(source, writes.subList(next, writes.size()), from, to);
+    }
+
+    /** Checks the result of a read from a journal that ends at a position. */
+    public synchronized void checkLast(final String source, final Optional<StoredRecord> last, final long to) {
+        for (int i = writes.size() - 1; i >= 0; i--) {
+            final Write write = writes.get(i);
+            final boolean isAcknowledged = write.isAcknowledgedIn(1, to);
+            if ((isAcknowledged || write.isInDoubt())
+                    && last.map(write::matches).orElse(write.isDeletion())) {
+                return;
+            }
+            if (isAcknowledged) {
+                throw violation(source, "reads " + last + ", but the last is the " + write);
+            }
+        }
+        if (last.isPresent()) {
+            throw violation(source, "reads a record that was not written: " + last.get());
+        }
+    }
+
+    private int indexOf(final StoredRecord record, final int from) {
+        for (int i = from; i < writes.size(); i++) {
+            if (writes.get(i).matches(record)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private void checkNoneRequired(final String source, final List<Write> skipped, final long from, final long to) {
+        for (final Write write : skipped) {
+            if (write.isAcknowledgedIn(from, to)) {
+                throw violation(source, "lacks the acknowledged " + write + ", in positions " + from + " to " + to);
+            }
+        }
+    }
+
+    private CommandException violation(final String source, final String problem) {
+        return new CommandException(ExitCode.VIOLATION, source + " " + problem + ": resource=" + name);
+    }
+}

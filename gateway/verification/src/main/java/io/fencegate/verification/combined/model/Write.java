@@ -1,0 +1,52 @@
+package io.fencegate.verification.combined.model;
+
+/** A write or deletion that a client has sent, and what is known of its outcome. Thread-safe. */
+public final class Write {
+    private static final long IN_DOUBT = 0;
+    private static final long ABSENT = -1;
+
+    private final long token;
+    private final long content;
+    private volatile long position = IN_DOUBT;
+
+    Write(final long token, final long content) {
+        this.token = token;
+        this.content = content;
+    }
+
+    /** From now on, it must be stored at this position. */
+    public void onAcknowledged(final long acknowledged) {
+        position = acknowledged;
+    }
+
+    /** From now on, it must not be stored: it was refused, or a restore has dropped it. */
+    public void onAbsent() {
+        position = ABSENT;
+    }
+
+    /** Returns the acknowledged position, or a value below 1. */
+    long position() {
+        return position;
+    }
+
+    boolean isDeletion() {
+        return content == StoredRecord.DELETION;
+    }
+
+    boolean isInDoubt() {
+        return position == IN_DOUBT;
+    }
+
+    boolean isAcknowledgedIn(final long from, final long to) {
+        return position >= Math.max(1, from) && position <= to;
+    }
+
+    boolean matches(final StoredRecord record) {
+        return token == record.token() && content == record.content() && (isInDoubt() || position == record.position());
+    }
+
+    @Override
+    public String toString() {
+        return (isDeletion() ? "deletion" : "write") + " token=" + token + " position=" + position;
+    }
+}

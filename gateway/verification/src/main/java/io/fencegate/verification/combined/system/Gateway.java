@@ -1,0 +1,160 @@
+package io.fencegate.verification.combined.system;
+
+import io.fencegate.app.config.Settings;
+import io.fencegate.verification.combined.model.PartitionModel;
+import io.fencegate.verification.harness.Shell;
+import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.network.host.Disk;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A single or replicated gateway on loopback, whose processes each have a disk. Not thread-safe. */
+public final class Gateway implements AutoCloseable {
+    /** The disk reserve of every gateway. */
+    public static final long RESERVE_BYTES = 64 << 20;
+
+    private static final int PORTS_PER_MEMBER = 10;
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<String> options;
+    private final Product product;
+    private final int size;
+    private final int port;
+
+    /** Null for a replicated gateway, whose members have their own. */
+    private final SupervisedServer driver;
+
+    /**
+     * A single gateway's process, or a member.
+     *
+     * @param process its process
+     * @param disk its data directory
+     * @param journal its journal
+     */
+    public record Node(SupervisedServer process, Disk disk, Path journal) {}
+
+    /**
+     * What a gateway is started with.
+     *
+     * @param name the prefix of its processes and disks
+     * @param partition the partition that it serves
+     * @param size 1, or the number of members
+     * @param port its first port
+     * @param isNew whether its first start creates the journal
+     * @param settings further settings, by name
+     */
+    public record Layout(String name, int partition, int size, int port, boolean isNew, Map<String, String> settings) {}
+
+    /** Mounts empty disks, but starts nothing. */
+    public Gateway(final Product product, final Layout layout) {
+        this.product = product;
+        size = layout.size();
+        port = layout.port();
+        options = optionsOf(layout);
+        for (int i = 0; i < size; i++) {
+            final String name = layout.name() + (isReplicated() ? "-member" + i : "");
+            final Disk disk = new Disk(product.root().resolve(name));
+            final List<Object> args = new ArrayList<>(List.of("gateway", "--dir", disk.root()));
+            if (isReplicated()) {
+                args.addAll(List.of("--node", i));
+            }
+            final List<String> floor = layout.isNew() && i == 0 ? List.of("--floor", "0") : List.of();
+            final Path journal = disk.root().resolve(isReplicated() ? "gateway/node" + i + "/journal" : "journal");
+            nodes.add(new Node(product.server(name, args, options, floor), disk, journal));
+        }
+        final List<Object> driverArgs =
+                List.of("driver", "--dir", nodes.get(0).disk.root());
+        driver = isReplicated() ? null : product.server(layout.name() + "-driver", driverArgs, options, List.of());
+    }
+
+    private List<String> optionsOf(final Layout layout) {
+        final Map<String, String> settings = new TreeMap<>(layout.settings());
+        settings.put(Settings.GATEWAY_PARTITION.name(), layout.partition() + "/" + PartitionModel.COUNT);
+        settings.put(Settings.JOURNAL_FREE_FLOOR.name(), Long.toString(RESERVE_BYTES));
+        if (isReplicated()) {
+            settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
+            settings.put(Settings.GATEWAY_MEMBERS.name(), join(member -> endpoint(member, 0)));
+        } else {
+            settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), endpoint(0, 0));
+            settings.put(Settings.GATEWAY_UDP_ANSWERS.name(), endpoint(0, 1));
+        }
+        return settings.entrySet().stream()
+                .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))
+                .toList();
+    }
+
+    /** Returns whether it has members. */
+    public boolean isReplicated() {
+        return size > 1;
+    }
+
+    /** Returns its one process, or its members. */
+    public List<Node> nodes() {
+        return nodes;
+    }
+
+    /** Returns its settings, as options of a command. */
+    public List<String> options() {
+        return options;
+    }
+
+    /** Returns its part of a connection string. */
+    public String addresses() {
+        return join(member -> endpoint(member, 0));
+    }
+
+    /** Returns its Aeron channels. */
+    public String channel() {
+        return join(member -> "aeron:udp?endpoint=" + endpoint(member, 0) + "|control=" + endpoint(member, 1));
+    }
+
+    /** Starts every process that is down, and waits until all are ready. */
+    public void start() {
+        if (driver != null && driver.isDown()) {
+            driver.server().start();
+            product.await(driver + " to be ready", driver::isReady);
+        }
+        final List<SupervisedServer> processes =
+                nodes.stream().map(Node::process).toList();
+        processes.stream()
+                .filter(SupervisedServer::isDown)
+                .forEach(process -> process.server().start());
+        product.await(processes + " to be ready", () -> processes.stream().allMatch(SupervisedServer::isReady));
+    }
+
+    /** Stops some nodes, with SIGTERM or SIGKILL. */
+    public void stop(final List<Node> stopped, final boolean isClean) {
+        for (final Node node : stopped) {
+            if (isClean && node.process.isReady()) {
+                node.process.stop();
+            } else if (!node.process.isDown()) {
+                node.process.kill();
+            }
+        }
+    }
+
+    /** Kills its processes and removes its disks. */
+    @Override
+    public void close() {
+        stop(nodes, false);
+        if (driver != null && driver.isReady()) {
+            driver.stop();
+        }
+        nodes.forEach(node -> Shell.run("umount", "--lazy", node.disk.root().toString()));
+    }
+
+    private String endpoint(final int member, final int offset) {
+        return "127.0.0.1:" + (port + member * PORTS_PER_MEMBER + offset);
+    }
+
+    private String join(final IntFunction<String> part) {
+        return IntStream.range(0, size).mapToObj(part).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,136 @@
+package io.fencegate.verification.combined.system;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.app.process.ChildProcess;
+import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.network.host.Installation;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Starts the servers and commands of the packaged product, and supervises the servers whenever it waits. Not
+ * thread-safe.
+ */
+public final class Product {
+    /** The address of the sequencer's only node. */
+    public static final String SEQUENCER = "127.0.0.1:13110";
+
+    /** Starting several JVMs at once can take over a minute on a busy machine. */
+    private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(3);
+
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(15);
+
+    private final List<SupervisedServer> servers = new ArrayList<>();
+    private final List<Runnable> checks = new ArrayList<>();
+    private final Installation installation;
+    private final Path root;
+    private int commands;
+
+    /** Creates a seal key in the existing directory that holds all files of a round. */
+    public Product(final Installation installation, final Path root) {
+        this.installation = installation;
+        this.root = root;
+        SealKeyFile.create(StateDirectory.sealKey(root));
+    }
+
+    /** Returns the directory that holds all files. */
+    public Path root() {
+        return root;
+    }
+
+    /** Starts the sequencer, without waiting for it. */
+    public SupervisedServer startSequencer() {
+        final SupervisedServer sequencer = server(
+                "sequencer",
+                List.of("sequencer", "--node", "0", "--dir", root.resolve("sequencer"), "--set"),
+                List.of(Settings.SEQUENCER_MEMBERS.name() + "=" + SEQUENCER),
+                List.of());
+        sequencer.server().start();
+        return sequencer;
+    }
+
+    /** Returns a stopped server, which is supervised from now on. */
+    SupervisedServer server(
+            final String name, final List<?> args, final List<String> options, final List<String> firstStartOptions) {
+        final List<String> key = List.of("--set", Settings.SEAL_KEY_FILE.name() + "=" + StateDirectory.sealKey(root));
+        final List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(launcher(Stream.of(args, options, key).flatMap(List::stream)));
+        final SupervisedServer server = new SupervisedServer(name, root.resolve("log"), command, firstStartOptions);
+        servers.add(server);
+        return server;
+    }
+
+    /** Starts a command. An argument that is a list is expanded. */
+    public Invocation start(final Object... args) {
+        final String name = "command" + ++commands + "-" + args[0];
+        final List<String> command =
+                launcher(Stream.of(args).flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg)));
+        return new Invocation(
+                "fencegate " + Stream.of(args).map(Object::toString).toList(),
+                ChildProcess.startCommand(name, root.resolve("log"), command),
+                root.resolve("log").resolve(name + ".log"));
+    }
+
+    /** Runs a command that must succeed. */
+    public Invocation run(final Object... args) {
+        return finish(start(args)).requireSuccess();
+    }
+
+    /** Waits for a command to end. */
+    public Invocation finish(final Invocation invocation) {
+        await(invocation + " to end", invocation::hasEnded);
+        return invocation;
+    }
+
+    /** Adds a check that runs whenever this waits. */
+    public void whileWaiting(final Runnable check) {
+        checks.add(check);
+    }
+
+    /**
+     * Waits for a condition.
+     *
+     * @throws CommandException VIOLATION after a timeout, a server's unexpected exit or a failed check
+     */
+    public void await(final String what, final BooleanSupplier condition) {
+        Await.until(what, LIMIT_NS, () -> {
+            servers.forEach(SupervisedServer::supervise);
+            checks.forEach(Runnable::run);
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            LockSupport.parkNanos(POLL_NS);
+            return false;
+        });
+    }
+
+    /** Waits for a condition, but gives up silently after a time. */
+    public void awaitAtMost(final long durationMs, final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
+        await("time to pass", () -> condition.getAsBoolean() || System.nanoTime() - deadlineNs > 0);
+    }
+
+    /** Kills every server. */
+    public void killAll() {
+        servers.stream().filter(server -> server.server().isAlive()).forEach(SupervisedServer::kill);
+    }
+
+    /** Returns the exception for a failed check. */
+    public static CommandException violation(final String problem) {
+        return new CommandException(ExitCode.VIOLATION, problem);
+    }
+
+    private List<String> launcher(final Stream<?> args) {
+        return installation.command(List.of(), args.map(Object::toString).toList());
+    }
+}

@@ -1,0 +1,36 @@
+package io.fencegate.verification.combined;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fencegate.verification.TestForm;
+import io.fencegate.verification.harness.ChaosRun;
+import io.fencegate.verification.network.host.Network;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** {@code chaos combined}: its short round, or a round of random steps with {@code -Pfull}. */
+class CombinedIT {
+    @Test
+    @Timeout(value = 14, unit = TimeUnit.MINUTES)
+    void gatewaysFollowersAndBackupsMatchTheModel() {
+        final String obstacle = Network.obstacle();
+        assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
+
+        final ChaosRun run = TestForm.IS_FULL
+                ? ChaosRun.of("chaos", "combined", "--seed", "1", "--minutes", "1")
+                : ChaosRun.of("chaos", "combined", "--seed", "1");
+
+        assertEquals(0, run.exitCode(), run::toString);
+        final Map<String, Integer> summary = run.summary();
+        assertTrue(summary.get("steps") >= 12, run::toString);
+        assertTrue(summary.get("acknowledged") > 1_000, run::toString);
+        assertTrue(summary.get("followed") > 100, run::toString);
+        assertTrue(summary.get("backupsRestored") >= 2, run::toString);
+        assertTrue(summary.get("reclaimsRetained") > 0, run::toString);
+        assertTrue(summary.get("trimmed") > 0, run::toString);
+    }
+}
