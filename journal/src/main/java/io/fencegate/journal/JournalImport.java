@@ -2,6 +2,7 @@ package io.fencegate.journal;
 
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
@@ -196,16 +197,35 @@ public final class JournalImport {
                 }
             }
         }
-        final long length =
-                paths.stream().mapToLong(path -> path.toFile().length()).sum();
+        final SegmentLength segments = new SegmentLength();
+        long length = 0;
+        for (final Path path : paths) {
+            length += path.endsWith(JournalDirectory.QUEUE_FILE) ? segments.estimate(path) : Files.size(path);
+        }
         FileSpace.check(staging, length + config.segmentLength(), config.freeFloorBytes());
         for (final Path path : paths) {
-            Files.copy(path, staging.resolve(source.relativize(path)));
+            final Path copy = staging.resolve(source.relativize(path));
+            if (path.endsWith(JournalDirectory.QUEUE_FILE)) {
+                copyHead(path, segments.of(path), copy);
+            } else {
+                Files.copy(path, copy);
+            }
         }
         for (final Path path : paths) {
             force(staging.resolve(source.relativize(path)));
         }
         force(staging);
+    }
+
+    private static void copyHead(final Path file, final long length, final Path copy) throws IOException {
+        try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ);
+                FileChannel out = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            while (out.position() < length) {
+                if (in.transferTo(out.position(), length - out.position(), out) == 0) {
+                    throw new IOException("unexpected end of file: file=" + file + " offset=" + out.position());
+                }
+            }
+        }
     }
 
     /** The role goes first, so that a half-deleted copy is never taken for a whole one. */

@@ -49,6 +49,21 @@ class JournalBackupTest {
     }
 
     @Test
+    void aTailersHoleIsNotCopiedAndKeepsTheSegmentShared() throws IOException {
+        JournalRig.open(source).close();
+        JournalRig.open(source).close();
+        final Path first = JournalBackup.run(source, backups, QUIET).directory();
+        final Path segment = source.resolveSibling(FIRST_SEGMENT);
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.setLength(80 << 20);
+        }
+
+        final Path second = JournalBackup.run(source, backups, QUIET).directory();
+
+        assertTrue(Files.isSameFile(first.resolve(FIRST_SEGMENT), second.resolve(FIRST_SEGMENT)));
+    }
+
+    @Test
     void everyBackupUnderLoadHasAllEarlierRecords() throws IOException {
         final AtomicBoolean isDone = new AtomicBoolean();
         final AtomicLong appended = new AtomicLong();

@@ -46,6 +46,19 @@ class JournalImportTest {
         }
     }
 
+    @Test
+    void aTailersHoleIsNotCopied() throws IOException {
+        JournalRig.open(source).close();
+        final Path segment = new JournalDirectory(source).segmentFile(1, 1);
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.setLength(80 << 20);
+        }
+
+        importInto(target, Floor.UNTOLD);
+
+        assertTrue(Files.size(new JournalDirectory(target).segmentFile(1, 1)) < 1 << 20);
+    }
+
     @ParameterizedTest
     @EnumSource(Step.class)
     void theSameCallFinishesAfterACrash(final Step step) {

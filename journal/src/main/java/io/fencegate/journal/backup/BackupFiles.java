@@ -47,8 +47,10 @@ public final class BackupFiles implements LiveCopy.Target {
 
     @Override
     public void copy(final SourceFile file, final long end) throws IOException {
-        if (end != Long.MAX_VALUE || !tryLink(file)) {
-            files.put(file.name(), copier.copy(file.channel(), file.head(), end, directory.resolve(file.name())));
+        final long length = file.length(end);
+        if (end != Long.MAX_VALUE || !tryLink(file, length)) {
+            final Path copy = directory.resolve(file.name());
+            files.put(file.name(), copier.copy(file.channel(), file.head(), end, length, copy));
         }
     }
 
@@ -78,11 +80,11 @@ public final class BackupFiles implements LiveCopy.Target {
         return files;
     }
 
-    private boolean tryLink(final SourceFile file) throws IOException {
+    private boolean tryLink(final SourceFile file, final long length) throws IOException {
         final String name = file.name();
         final Content known = reusable.get(name);
         if (known == null
-                || known.length() != file.channel().size()
+                || known.length() != length
                 || Files.notExists(previous.resolve(name))
                 || !known.equals(copier.checksum(previous.resolve(name)))) {
             return false;

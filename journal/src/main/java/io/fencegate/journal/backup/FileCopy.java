@@ -47,14 +47,14 @@ public final class FileCopy {
      */
     public Content copy(final Path from, final Path to) throws IOException {
         try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ)) {
-            return copy(source, new byte[0], Long.MAX_VALUE, to);
+            return copy(source, new byte[0], Long.MAX_VALUE, source.size(), to);
         }
     }
 
-    /** Copies a file of the same length, which begins with {@code head} and has zeros from {@code end} on. */
-    Content copy(final FileChannel source, final byte[] head, final long end, final Path to) throws IOException {
+    /** Makes a copy of {@code length} bytes, which begins with {@code head} and has zeros from {@code end} on. */
+    Content copy(final FileChannel source, final byte[] head, final long end, final long length, final Path to)
+            throws IOException {
         Files.createDirectories(to.getParent());
-        final long length = source.size();
         final CRC32C crc = new CRC32C();
         try (FileChannel target = FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             for (long offset = 0; offset < length; offset += BLOCK_LENGTH) {

@@ -2,6 +2,7 @@ package io.fencegate.journal.backup;
 
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.queue.SegmentLength;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -67,7 +68,23 @@ public final class LiveCopy {
      * @param channel to read it from, also if it has been removed
      * @param head replaces the file's first bytes, which may have changed since
      */
-    public record SourceFile(String name, FileChannel channel, byte[] head) {}
+    public record SourceFile(String name, FileChannel channel, byte[] head) {
+        /**
+         * Measures what a copy needs: all of a file, but of a segment neither preallocated space nor a tailer's hole.
+         *
+         * @param end the offset from which its bytes are not copied, or {@link Long#MAX_VALUE} for a complete file
+         * @return the length of the copy, in bytes
+         * @throws IOException if reading fails
+         */
+        public long length(final long end) throws IOException {
+            if (!name.endsWith(JournalDirectory.QUEUE_FILE)) {
+                return channel.size();
+            }
+            return end == Long.MAX_VALUE
+                    ? new SegmentLength().of(channel)
+                    : Math.min(channel.size(), end + SegmentLength.TERMINATOR_LENGTH);
+        }
+    }
 
     /** Finds the journal's current end. */
     @FunctionalInterface

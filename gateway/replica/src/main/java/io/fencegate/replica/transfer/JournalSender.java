@@ -50,7 +50,7 @@ final class JournalSender implements LiveCopy.Target {
             return;
         }
         final boolean isSegment = file.name().endsWith(JournalDirectory.QUEUE_FILE);
-        final long length = Math.min(file.channel().size(), isSegment ? end : Long.MAX_VALUE);
+        final long length = Math.min(file.length(end), isSegment ? end : Long.MAX_VALUE);
         out.writeUTF(file.name());
         out.writeLong(length);
         out.flush();
