@@ -66,6 +66,11 @@ public final class GatewayMember implements AutoCloseable {
         return memberId;
     }
 
+    /** {@return whether its node and media driver are up; false while it restarts them, and after closing} */
+    public boolean isRunning() {
+        return replica != null;
+    }
+
     /** {@return whether the member has joined its cluster and, if not, why} */
     public NodeState state() {
         final HostedReplica running = replica;

@@ -128,7 +128,7 @@ public final class GatewayMembers {
             final GatewayMember member = assembly.add(launch(id, aeronDirectory, gateway, floor, assembly));
             members.add(member);
             SharedMemory.protect(aeronDirectory);
-            DriverFiles.watchOwn(aeronDirectory, () -> member.state() != NodeState.WAITING, assembly);
+            DriverFiles.watchOwn(aeronDirectory, member::isRunning, assembly);
         }
         if (members.size() == 1) {
             awaitReady(members.get(0), assembly);
