@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.fencegate.app.Await;
 import io.fencegate.app.IgnoredSignals;
+import io.fencegate.app.exec.UserCommand;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +75,7 @@ class PassedSignalsTest {
     }
 
     private GuardedProcess start(final String... command) {
-        return GuardedProcess.start(tree, List.of(command), Map.of(), 0, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+        return GuardedProcess.start(
+                tree, UserCommand.of(List.of(command)), 0, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
     }
 }
