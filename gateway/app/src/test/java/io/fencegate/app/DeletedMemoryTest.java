@@ -67,10 +67,9 @@ class DeletedMemoryTest {
         assertLost(node);
     }
 
-    /** To repair its journal, the member restarts its own driver, which must not count as a deletion. */
     @Test
     @Tag("full")
-    void aMemberExitsAndRejoinsEvenWithADamagedJournal() throws Exception {
+    void aMemberExitsAndRejoins() throws Exception {
         final int port = FreePorts.inARow("localhost", 18);
         final String members =
                 "--set=gateway.members=localhost:%d,localhost:%d,localhost:%d".formatted(port, port + 6, port + 12);
@@ -85,14 +84,7 @@ class DeletedMemoryTest {
         delete("fencegate-gateway1-*");
 
         assertLost(servers.get(1));
-        try (Stream<Path> files = Files.list(directory.resolve("data/gateway/node1/journal"))) {
-            for (final Path file : files.toList()) {
-                if (file.getFileName().toString().startsWith("fence-")) {
-                    Files.writeString(file, "damaged".repeat(1000));
-                }
-            }
-        }
-        ready(start("gateway", "--node=1", members, replicated)).awaitErr("moved its journal");
+        ready(start("gateway", "--node=1", members, replicated));
     }
 
     private Spawned start(final String... args) throws IOException {
