@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.app.exec.UserCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of the file store never replace a good version by accident. */
 @Timeout(120)
@@ -71,18 +73,20 @@ class FileStoreTest {
         assertTrue(Files.notExists(ran));
     }
 
-    /** The child writes once its parent is gone. The parent first waits for the draft, which shows that put is reading. */
-    @Test
-    void outputThatAChildWritesAfterTheCommandHasExitedIsPublishedToo() {
-        final String script = """
-                until [ -e "$0"/*/staging-*/draft ]; do :; done
-                (while kill -0 $$ 2>/dev/null; do :; done; seq 200000) &
-                """;
+    /** The child writes once its parent is gone, which is before a new JVM has begun to read. */
+    @ParameterizedTest
+    @ValueSource(strings = {"e", "\\351"})
+    void outputThatAChildWritesAfterTheCommandHasExitedIsPublishedToo(final String argumentByte) throws Exception {
+        final String program = "(while kill -0 $$ 2>/dev/null; do :; done; seq 200000) &";
 
-        assertEquals(
-                0,
-                file("put", "--token", "1", "--", "bash", "-c", script, store.toString())
-                        .exitCode());
+        try (Spawned put = Spawned.startUnder(
+                List.of("sh", "-c", "exec \"$@\" \"$(printf \"$0\")\"", argumentByte),
+                System.getProperty("java.class.path"),
+                directory,
+                Map.of("JDK_JAVA_OPTIONS", UserCommand.JVM_FLAG),
+                arguments("put", "--token", "1", "--", "sh", "-c", program))) {
+            assertEquals(0, put.awaitExit(), put.err());
+        }
         assertEquals(200_000, file("get").out().lines().count());
     }
 
@@ -148,7 +152,11 @@ class FileStoreTest {
     }
 
     private InProcess file(final String command, final String... arguments) {
-        return InProcess.run(Stream.concat(Stream.of("file", command, store.toString(), "report"), Stream.of(arguments))
-                .toArray(String[]::new));
+        return InProcess.run(arguments(command, arguments));
+    }
+
+    private String[] arguments(final String command, final String... rest) {
+        return Stream.concat(Stream.of("file", command, store.toString(), "report"), Stream.of(rest))
+                .toArray(String[]::new);
     }
 }

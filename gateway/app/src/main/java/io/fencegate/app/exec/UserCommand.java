@@ -23,7 +23,16 @@ public final class UserCommand {
     /** Where the JDK looks for a program if {@code PATH} is not set. */
     private static final String DEFAULT_PATH = ":/bin:/usr/bin";
 
+    private static final String RELAY = "cat";
     private static final int NEW_PIPE = -1;
+
+    /**
+     * A program whose output another process copies.
+     *
+     * @param program the user's program
+     * @param relay its {@link Process#getInputStream} reads the output, which is complete only if it exits with 0
+     */
+    public record Pipeline(Process program, Process relay) {}
 
     private final List<NativeString> arguments;
     private final List<NativeString> environment;
@@ -106,23 +115,40 @@ public final class UserCommand {
      * @throws IOException if it cannot be started
      */
     public Process start() throws IOException {
-        return start(Redirect.INHERIT);
+        return isText() ? builder().start() : startFromBytes(new int[] {0, 1, 2}, false);
     }
 
     /**
-     * Starts the program with this process's standard input and error.
+     * Starts the program with this process's standard input and error, and pipes its output through {@code cat}. The JDK
+     * closes a process's pipe when that process exits, which would truncate what the program's children still write.
+     * {@code cat} exits only after the last of them.
      *
-     * @return the process, whose {@link Process#getInputStream} reads its standard output
-     * @throws IOException if it cannot be started
+     * @return both processes
+     * @throws IOException if either cannot be started
      */
-    public Process startWithPipedOutput() throws IOException {
-        return start(Redirect.PIPE);
+    public Pipeline startWithPipedOutput() throws IOException {
+        if (isText()) {
+            final List<Process> started = ProcessBuilder.startPipeline(List.of(
+                    builder().redirectOutput(Redirect.PIPE),
+                    new ProcessBuilder(RELAY).redirectError(Redirect.INHERIT)));
+            return new Pipeline(started.get(0), started.get(1));
+        }
+        final int[] streams = {0, NEW_PIPE, 2};
+        final Process program = startFromBytes(streams, true);
+        try {
+            final UserCommand relay = new UserCommand(List.of(NativeString.of(RELAY)), environment);
+            return new Pipeline(program, relay.startFromBytes(new int[] {streams[1], NEW_PIPE, 2}, false));
+        } catch (final IOException failed) {
+            program.destroy();
+            throw failed;
+        }
     }
 
-    private Process start(final Redirect output) throws IOException {
-        if (!Stream.concat(arguments.stream(), environment.stream()).allMatch(NativeString::isText)) {
-            return startFromBytes(new int[] {0, output == Redirect.PIPE ? NEW_PIPE : 1, 2});
-        }
+    private boolean isText() {
+        return Stream.concat(arguments.stream(), environment.stream()).allMatch(NativeString::isText);
+    }
+
+    private ProcessBuilder builder() {
         final ProcessBuilder builder = new ProcessBuilder(
                 arguments.stream().map(NativeString::toString).toList());
         builder.environment().clear();
@@ -132,11 +158,14 @@ public final class UserCommand {
                 builder.environment().putIfAbsent(nameAndValue[0], nameAndValue[1]);
             }
         }
-        return builder.inheritIO().redirectOutput(output).start();
+        return builder.inheritIO();
     }
 
-    /** The JDK has no public way to pass bytes, so this calls the constructor that {@link ProcessBuilder} ends in. */
-    private Process startFromBytes(final int[] standardStreams) throws IOException {
+    /**
+     * The JDK has no public way to pass bytes, so this calls the constructor that {@link ProcessBuilder} ends in. That stores
+     * this process's end of each new pipe in {@code standardStreams}, and leaves the output's alone if it is passed on.
+     */
+    private Process startFromBytes(final int[] standardStreams, final boolean isOutputPassedOn) throws IOException {
         try {
             final Constructor<?> constructor = Class.forName("java.lang.ProcessImpl")
                     .getDeclaredConstructor(
@@ -158,7 +187,7 @@ public final class UserCommand {
                     environment.size(),
                     null,
                     standardStreams,
-                    false,
+                    isOutputPassedOn,
                     false);
         } catch (final InvocationTargetException failed) {
             throw new IOException(

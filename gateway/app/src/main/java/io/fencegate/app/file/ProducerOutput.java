@@ -4,6 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.exec.UserCommand;
+import io.fencegate.app.exec.UserCommand.Pipeline;
 import io.fencegate.client.file.FencedFile;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.io.InputStream;
 
 /** A program's standard output, which throws instead of ending if the program fails. The command's thread. */
 final class ProducerOutput extends FilterInputStream {
-    private final Process process;
+    private final Pipeline pipeline;
 
     /** The program ended with an exit code other than 0. */
     static final class FailedException extends IOException {
@@ -29,26 +30,23 @@ final class ProducerOutput extends FilterInputStream {
         }
     }
 
-    private ProducerOutput(final Process process, final InputStream output) {
-        super(output);
-        this.process = process;
+    private ProducerOutput(final Pipeline pipeline) {
+        super(pipeline.relay().getInputStream());
+        this.pipeline = pipeline;
     }
 
     /** Runs a program and publishes its output, unless it fails. Returns the version's sequence. */
     static long publish(final UserCommand program, final FencedFile file) throws IOException {
-        final Process process = start(program);
-        try (InputStream output = process.getInputStream()) {
-            // When the program exits, the JDK takes this monitor and closes the pipe. That would truncate what a child
-            // of the program, such as a compressor, is still writing.
-            synchronized (output) {
-                return file.put(new ProducerOutput(process, output));
-            }
+        final Pipeline pipeline = start(program);
+        try (InputStream output = new ProducerOutput(pipeline)) {
+            return file.put(output);
         } finally {
-            process.destroy();
+            pipeline.program().destroy();
+            pipeline.relay().destroy();
         }
     }
 
-    private static Process start(final UserCommand program) {
+    private static Pipeline start(final UserCommand program) {
         try {
             return program.startWithPipedOutput();
         } catch (final IOException refused) {
@@ -70,8 +68,12 @@ final class ProducerOutput extends FilterInputStream {
 
     private int checked(final int result) throws IOException {
         try {
-            if (result < 0 && process.waitFor() != 0) {
-                throw new FailedException(process.exitValue());
+            if (result < 0 && pipeline.relay().waitFor() != 0) {
+                throw new IOException("the output of CMD is incomplete, because cat exited with "
+                        + pipeline.relay().exitValue());
+            }
+            if (result < 0 && pipeline.program().waitFor() != 0) {
+                throw new FailedException(pipeline.program().exitValue());
             }
             return result;
         } catch (final InterruptedException interrupted) {
