@@ -120,6 +120,14 @@ class FencedMutexTest {
     }
 
     @Test
+    void aClosedConnectionFailsTheFutureOfAnUnusedName(final FencegateConnection gate) {
+        final FencedMutex mutex = gate.mutex("unused");
+        gate.close();
+        assertInstanceOf(IllegalStateException.class, failureOf(mutex.acquireAsync()));
+        assertInstanceOf(IllegalStateException.class, failureOf(mutex.tryAcquireAsync(Duration.ZERO)));
+    }
+
+    @Test
     void aHandleThatIsGarbageCollectedIsReleased(final FencegateConnection gate) throws Exception {
         final CompletableFuture<LockLostException> lost = new CompletableFuture<>();
         final HeldLock kept = spawn(gate.mutex("kept")::acquire).get();

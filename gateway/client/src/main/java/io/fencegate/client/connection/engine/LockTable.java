@@ -107,6 +107,8 @@ public final class LockTable {
                 });
             });
         } catch (final IllegalStateException closed) {
+            // The waiter is in no slot, so the future must find nothing to withdraw.
+            waiter.result.completeExceptionally(closed);
             future.completeExceptionally(closed);
         }
         return future;
