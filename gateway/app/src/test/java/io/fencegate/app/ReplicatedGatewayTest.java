@@ -1,12 +1,15 @@
 package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.launch.MemberAddresses;
 import io.fencegate.cluster.config.MemberAddress;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +111,27 @@ class ReplicatedGatewayTest {
             assertTrue(String.valueOf(second.line()).startsWith("READY"), second.err());
             assertEquals("kept", assertSucceeds("", "read orders --dir " + system));
             assertFails(1, "STALE_TOKEN", "write orders --ticket " + ticket + " --dir " + system);
+        }
+    }
+
+    @Test
+    void aMemberWithADamagedRaftDirectoryRebuildsItAfterACleanStop() throws Exception {
+        final Path system = directory.resolve("system");
+        final Path memory = Files.createDirectory(directory.resolve("memory"));
+        final String[] up =
+                ("up --nodes 1 --gateways 3 --dir " + system + " --set memory.directory=" + memory).split(" ");
+        try (Spawned first = Spawned.start(directory, up)) {
+            assertTrue(String.valueOf(first.line()).startsWith("READY"), first.err());
+        }
+        Files.move(system.resolve("gateway/node0/archive"), directory.resolve("lost"));
+
+        try (Spawned second = Spawned.start(directory, up)) {
+            assertTrue(String.valueOf(second.line()).startsWith("READY"), second.err());
+            assertTrue(Files.isDirectory(system.resolve("gateway/node0/raft-aside")));
+            try (DirectoryStream<Path> drivers = Files.newDirectoryStream(memory, "fencegate-gateway0-*")) {
+                assertFalse(Files.getPosixFilePermissions(drivers.iterator().next())
+                        .contains(PosixFilePermission.OTHERS_EXECUTE));
+            }
         }
     }
 

@@ -31,6 +31,7 @@ public final class GatewayMember implements AutoCloseable {
 
     private final MemberConfig config;
     private final NodeListener listener;
+    private final Runnable onDriverLaunched;
     private final int memberId;
     private volatile HostedReplica replica;
     private volatile boolean isClosed;
@@ -38,9 +39,10 @@ public final class GatewayMember implements AutoCloseable {
     private String journalDefect;
     private int restarts;
 
-    private GatewayMember(final MemberConfig config, final NodeListener listener) {
+    private GatewayMember(final MemberConfig config, final NodeListener listener, final Runnable onDriverLaunched) {
         this.config = config;
         this.listener = listener;
+        this.onDriverLaunched = onDriverLaunched;
         memberId = config.node().memberId();
     }
 
@@ -56,9 +58,28 @@ public final class GatewayMember implements AutoCloseable {
      * @throws java.io.UncheckedIOException if the directory cannot be used
      */
     public static GatewayMember launch(final MemberConfig config, final NodeListener listener) {
-        final GatewayMember member = new GatewayMember(config, listener);
-        member.start();
-        return member;
+        return launch(config, listener, () -> {});
+    }
+
+    /**
+     * Starts a member as {@link #launch(MemberConfig, NodeListener)} does, and reports each launch of its media driver. A
+     * member launches a new driver at every restart, and has none while its Raft directory waits for a repair.
+     *
+     * @param config the member's configuration
+     * @param listener receives notices and at most one failure
+     * @param onDriverLaunched runs while the driver's directory exists; an exception fails the start or restart
+     * @return the running member; the caller must close it
+     */
+    public static GatewayMember launch(
+            final MemberConfig config, final NodeListener listener, final Runnable onDriverLaunched) {
+        final GatewayMember member = new GatewayMember(config, listener, onDriverLaunched);
+        try {
+            member.start();
+            return member;
+        } catch (final RuntimeException e) {
+            CloseHelper.quietClose(member);
+            throw e;
+        }
     }
 
     /** {@return this member's ID, counted from 0} */
@@ -111,6 +132,7 @@ public final class GatewayMember implements AutoCloseable {
         try {
             replica = HostedReplica.launch(config, run, journalDefect);
             journalDefect = null;
+            onDriverLaunched.run();
         } catch (final DamagedDirectoryException damaged) {
             run.onStopped(
                     memberId,

@@ -127,7 +127,6 @@ public final class GatewayMembers {
                     .withCredentials(credentials);
             final GatewayMember member = assembly.add(launch(id, aeronDirectory, gateway, floor, assembly));
             members.add(member);
-            SharedMemory.protect(aeronDirectory);
             DriverFiles.watchOwn(aeronDirectory, member::isRunning, assembly);
         }
         if (members.size() == 1) {
@@ -154,7 +153,8 @@ public final class GatewayMembers {
             final MemberConfig config = MemberConfig.of(id, addresses, own, aeronDirectory)
                     .withGateway(gateway)
                     .withFloor(floor);
-            return GatewayMember.launch(settings.apply(config), new Listener(assembly));
+            return GatewayMember.launch(
+                    settings.apply(config), new Listener(assembly), () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
