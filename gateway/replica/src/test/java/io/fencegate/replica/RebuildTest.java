@@ -14,6 +14,7 @@ import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.Partition;
+import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalVerifier;
 import io.fencegate.replica.backup.CompletenessCheck;
 import java.io.IOException;
@@ -157,6 +158,27 @@ class RebuildTest {
         cluster.awaitNotice("member " + member + " has copied and verified the journal: positionLast=4");
 
         assertEquals(numbers(written), cluster.finish());
+    }
+
+    @Test
+    void aMemberIsReplacedEvenIfEveryPeerHasDamageBeforeItsCheckpoint() throws IOException {
+        cluster.awaitEqualPositions();
+        final int member = stopCurrentFollower();
+        IoUtil.delete(cluster.journal(member).toFile(), false);
+        for (final int peer : List.of((member + 1) % 3, (member + 2) % 3)) {
+            cluster.await(
+                    "a checkpoint",
+                    () -> JournalCheckpoint.write(cluster.journal(peer), 0).position() == written + 2);
+            flipBitInFirstPayload(cluster.journal(peer), ".cq4");
+        }
+        cluster.start(member);
+        cluster.awaitNotice("member " + member + " has copied a journal with damaged history");
+        cluster.awaitReady();
+        write(FIRST_WRITES);
+
+        cluster.awaitEqualPositions();
+        assertEquals(
+                3, JournalVerifier.verify(cluster.journal(member)).violation().position());
     }
 
     @Test

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * member 0 creates the journal and the others copy it.
  *
  * <p>A journal that cannot be used stays as it is while no peer has a better one. A damaged one stays until its
- * replacement is verified.
+ * replacement is verified. If every peer has damage in its history, a copy from which a member can start is good enough.
  *
  * <p>The service thread, before the member votes. Another thread may close it.
  */
@@ -51,6 +51,7 @@ public final class JournalSeeding implements AutoCloseable {
     private final Peers peers;
     private final Start start;
     private final Consumer<String> progress;
+    private final PeerDamage peerDamage;
     private volatile JournalReceiver receiver;
     private volatile boolean isClosed;
     private String reported = "";
@@ -96,6 +97,7 @@ public final class JournalSeeding implements AutoCloseable {
         defect = start.journalDefect();
         this.progress = progress;
         files = new MemberJournalFiles(config.directory());
+        peerDamage = new PeerDamage(peers.addresses().size() - 1);
     }
 
     /**
@@ -111,7 +113,7 @@ public final class JournalSeeding implements AutoCloseable {
     public Journal open(final long positionMin, final Supplier<RecoveryHandler> handlers) {
         while (!isClosed) {
             if (defect != null || !files.hasJournal()) {
-                obtain(positionMin);
+                obtain(positionMin, handlers);
                 continue;
             }
             requireOwn();
@@ -152,7 +154,7 @@ public final class JournalSeeding implements AutoCloseable {
         return JournalRole.memberOf(peers.clusterId());
     }
 
-    private void obtain(final long positionMin) {
+    private void obtain(final long positionMin, final Supplier<RecoveryHandler> handlers) {
         final List<Offer> offers = askPeers();
         final List<Offer> donors = offers.stream()
                 .filter(offer -> offer.position() >= Math.max(1, positionMin))
@@ -163,7 +165,7 @@ public final class JournalSeeding implements AutoCloseable {
                 && !files.hasEverHadJournal();
         if (!donors.isEmpty()) {
             // After a failure try another one: this one's older segments may be damaged.
-            copyFrom(donors.get(failures % donors.size()).memberId());
+            copyFrom(donors.get(failures % donors.size()).memberId(), handlers);
         } else if (isNew && peers.memberId() == 0) {
             create();
         } else if (isNew || !tryTakeBack(positionMin)) {
@@ -206,7 +208,7 @@ public final class JournalSeeding implements AutoCloseable {
         return offers;
     }
 
-    private void copyFrom(final int member) {
+    private void copyFrom(final int member, final Supplier<RecoveryHandler> handlers) {
         requireSamePartition(member);
         report("is copying the journal from member " + member);
         try (JournalReceiver peer = newReceiver()) {
@@ -222,12 +224,12 @@ public final class JournalSeeding implements AutoCloseable {
             peer.copyTo(files.copy());
             final JournalReport copy = JournalVerifier.verify(files.copy());
             if (copy.violation() != null) {
-                throw copy.violation();
+                requireBestAvailable(member, copy.violation(), handlers);
             }
             final String replaced = files.hasJournal() ? "; the old one is in " + files.damaged() : "";
             files.install(files.copy(), ownRole());
             defect = null;
-            report("has copied and verified the journal: positionLast=" + copy.positionLast() + replaced);
+            report(describe(copy) + replaced);
         } catch (final IOException | JournalCorruptException | JournalForeignException e) {
             failures++;
             if (!isClosed) {
@@ -235,6 +237,23 @@ public final class JournalSeeding implements AutoCloseable {
                 LockSupport.parkNanos(RETRY_AFTER_FAILURE_NS);
             }
         }
+    }
+
+    /** Throws unless no peer has an intact journal and recovery, which begins at the checkpoint, accepts the copy. */
+    private void requireBestAvailable(
+            final int member, final JournalCorruptException damage, final Supplier<RecoveryHandler> handlers) {
+        peerDamage.onDamagedCopy(member, damage.position());
+        if (!peerDamage.isInEveryPeer()) {
+            throw damage;
+        }
+        Journal.resume(smallJournalIn(files.copy()), handlers.get()).close();
+    }
+
+    private static String describe(final JournalReport copy) {
+        return copy.isIntact()
+                ? "has copied and verified the journal: positionLast=" + copy.positionLast()
+                : "has copied a journal with damaged history, because no member has an intact one: "
+                        + copy.violation().getMessage();
     }
 
     /** The partition is stored beside a member's journal, so a copy does not bring it along. */
@@ -258,9 +277,13 @@ public final class JournalSeeding implements AutoCloseable {
                     + " new, start member 0 once with --floor 0. Otherwise use --floor TOKEN with a newly issued"
                     + " token, or import a journal");
         }
-        final JournalConfig small = new JournalConfig(draft, 1 << 20, 0, config.fenceLogReserveLength());
-        Journal.open(small, start.floor(), new NothingToRecover()).close();
+        Journal.open(smallJournalIn(draft), start.floor(), new NothingToRecover())
+                .close();
         files.install(draft, ownRole());
+    }
+
+    private JournalConfig smallJournalIn(final Path directory) {
+        return new JournalConfig(directory, 1 << 20, 0, config.fenceLogReserveLength());
     }
 
     private JournalReceiver newReceiver() throws IOException {
