@@ -14,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 
@@ -25,6 +26,9 @@ final class JournalSender implements LiveCopy.Target {
     private final JournalDirectory journal;
     private final DataInputStream in;
     private final DataOutputStream out;
+
+    /** The offset of the terminator in the file being sent, if the gateway may have appended there since. */
+    private long zerosFrom;
 
     JournalSender(final Path directory, final DataInputStream in, final DataOutputStream out) {
         journal = new JournalDirectory(directory);
@@ -49,8 +53,8 @@ final class JournalSender implements LiveCopy.Target {
         if (!Transfer.FILE_NAME.matcher(file.name()).matches()) {
             return;
         }
-        final boolean isSegment = file.name().endsWith(JournalDirectory.QUEUE_FILE);
-        final long length = Math.min(file.length(end), isSegment ? end : Long.MAX_VALUE);
+        final long length = file.length(end);
+        zerosFrom = file.name().endsWith(JournalDirectory.QUEUE_FILE) ? end : Long.MAX_VALUE;
         out.writeUTF(file.name());
         out.writeLong(length);
         out.flush();
@@ -91,6 +95,9 @@ final class JournalSender implements LiveCopy.Target {
     private int readChunk(final SourceFile file, final long offset, final long length) throws IOException {
         chunk.clear().limit((int) Math.min(length - offset, chunk.capacity()));
         final int count = FileBytes.fill(chunk, file.channel(), offset);
+        if (offset + count > zerosFrom) {
+            Arrays.fill(chunk.array(), (int) Math.max(0, zerosFrom - offset), count, (byte) 0);
+        }
         if (offset == 0) {
             chunk.clear().put(file.head());
         }

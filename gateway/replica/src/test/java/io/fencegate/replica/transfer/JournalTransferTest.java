@@ -12,6 +12,8 @@ import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.JournalRetention;
 import io.fencegate.journal.JournalVerifier;
+import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.state.LogPoint;
@@ -48,6 +50,12 @@ class JournalTransferTest implements RecoveryHandler, Leader {
             final JournalReport report = JournalVerifier.verify(copy);
             assertNull(report.violation());
             assertEquals(journal.position(), report.positionLast());
+
+            final Path last = new JournalDirectory(copy).segmentFile(journal.generation(), journal.segment());
+            assertEquals(
+                    new SegmentLength().of(source.resolve(copy.relativize(last))),
+                    Files.size(last),
+                    "the last segment ends with its terminator");
         }
     }
 
