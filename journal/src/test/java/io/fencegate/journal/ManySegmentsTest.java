@@ -85,6 +85,24 @@ class ManySegmentsTest {
         }
     }
 
+    @Test
+    void aFollowerThatWaitsDoesNotList() {
+        final CachedNanoClock clock = new CachedNanoClock();
+        try (Journal journal = Journal.resume(JournalRig.config(path), rig);
+                JournalReader reader = Replay.of(path).open(clock)) {
+            fillSegment(journal);
+            journal.tend(System.nanoTime());
+            assertTrue(Files.exists(new JournalDirectory(path).segmentFile(1, journal.segment() + 1)));
+            assertFewListings("waiting", () -> {
+                for (int second = 0; second < SEGMENTS; second++) {
+                    clock.advance(TimeUnit.SECONDS.toNanos(1));
+                    reader.poll(record -> {}, Integer.MAX_VALUE);
+                }
+            });
+            assertEquals(journal.position(), reader.position());
+        }
+    }
+
     private void fillSegment(final Journal journal) {
         final int segment = journal.segment();
         while (journal.segment() == segment) {

@@ -54,7 +54,8 @@ final class SegmentAhead implements AutoCloseable {
                 return false;
             }
             if (!isReplaced()) {
-                return skipEmpty(generation, position);
+                // Followers come here every second, and must not list the generation each time.
+                return numbers.exists(generation, number + 1) && skipEmpty(generation, position);
             }
             close();
         }

@@ -51,7 +51,7 @@ final class SegmentNumbers {
         return found == null ? NONE : found;
     }
 
-    private boolean exists(final long generation, final int segment) {
+    boolean exists(final long generation, final int segment) {
         return Files.exists(directory.segment(generation, segment));
     }
 
