@@ -26,7 +26,7 @@ public final class BackupGuard {
     public static void requireOutside(final Path directory) {
         try {
             for (Path path = nearestExisting(directory); path != null; path = path.getParent()) {
-                if (isBackupJournal(path) || isBackupJournal(Backups.journalOf(path))) {
+                if (isBackupJournal(path) || isBackup(path, directory)) {
                     throw refusal(directory, "it is a backup, which must not be changed: backup=" + path);
                 }
                 if (new Backups(path).isSeries()) {
@@ -52,6 +52,12 @@ public final class BackupGuard {
                 && Backups.journalOf(backup).equals(journal.toRealPath())
                 && Files.notExists(new JournalDirectory(journal).writerOrigin())
                 && Manifest.isIn(backup);
+    }
+
+    /** A backup's files may have been copied into a directory that also leads to the data of a running gateway. */
+    private static boolean isBackup(final Path path, final Path changed) throws IOException {
+        return isBackupJournal(Backups.journalOf(path))
+                && (Files.exists(changed) && Files.isSameFile(path, changed) || new Backups(path).hasOnlyOneBackup());
     }
 
     private static Path nearestExisting(final Path directory) throws IOException {

@@ -289,6 +289,24 @@ class JournalBackupTest {
     }
 
     @Test
+    void aBackupCopiedIntoADirectoryAboveAJournalDoesNotStopItsGateway() throws IOException {
+        write(11, 1);
+        final Path backup = JournalBackup.run(source, backups, QUIET).directory();
+        final JournalConfig below = JournalRig.config(restored.resolve("data/journal"));
+        JournalRestore.prepare(backup, below).run(HIGH, QUIET);
+        assertRefused(() -> Journal.open(JournalRig.config(backup.resolve("data/journal")), HIGH, rig));
+
+        for (final String name : List.of("journal", "manifest")) {
+            Files.move(backup.resolve(name), restored.resolve(name));
+        }
+
+        assertTrue(JournalCheckpoint.write(below.directory(), 0).position() > 3);
+        Journal.open(below, Floor.UNTOLD, rig).close();
+        assertRefused(() -> JournalCheckpoint.write(restored, 0));
+        assertRefused(() -> JournalCheckpoint.write(restored.resolve("journal"), 0));
+    }
+
+    @Test
     void aBackupWithAnUnlistedFileDoesNotVerifyEvenWithoutItsRole() throws IOException {
         write(11, 1);
         final Path journal =

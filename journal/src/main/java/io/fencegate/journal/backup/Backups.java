@@ -54,6 +54,19 @@ public record Backups(Path root) {
     }
 
     /**
+     * Checks whether the directory has nothing but the entries of one backup.
+     *
+     * @return true if it has at most a manifest and a journal
+     * @throws IOException if the directory cannot be read
+     */
+    public boolean hasOnlyOneBackup() throws IOException {
+        return Files.isReadable(root)
+                && names().stream()
+                        .allMatch(name -> name.equals(Manifest.FILE_NAME)
+                                || root.resolve(name).equals(journalOf(root)));
+    }
+
+    /**
      * Checks whether the directory is the target of backups, and not one that merely has a copy of one.
      *
      * @return true if it has the lock file and nothing foreign
