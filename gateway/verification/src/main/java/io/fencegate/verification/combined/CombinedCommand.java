@@ -49,6 +49,9 @@ import picocli.CommandLine.Spec;
 public final class CombinedCommand implements Callable<Integer> {
     private static final int STEPS_PER_ROUND = 30;
 
+    /** Most servers live for seconds, so the optimising compiler costs more than it gives. */
+    private static final String JVM_FLAGS = "-XX:TieredStopAtLevel=1";
+
     private final Terminal terminal;
 
     @Spec
@@ -114,7 +117,7 @@ public final class CombinedCommand implements Callable<Integer> {
         Deployment.mountRoot();
         Shell.run("ip", "link", "set", "lo", "up");
         final Path home = Deployment.ROOT.resolve("product");
-        final Installation installation = checkout == null ? new Installation(home) : new Installation(home, checkout);
+        final Installation installation = new Installation(home, checkout == null ? Installation.checkout() : checkout, JVM_FLAGS);
         final long fromNs = System.nanoTime();
         final long first = seed.draw();
         final Totals totals = new Totals();

@@ -12,15 +12,17 @@ import java.util.List;
 /** A copy of the built product, laid out as the distribution is, so that a rebuild of the checkout cannot disturb a run. */
 public final class Installation {
     private final Path home;
+    private final String jvmFlags;
 
     /** Copies launcher, jars and profiles of this checkout into a new directory. */
     public Installation(final Path home) {
-        this(home, checkout());
+        this(home, checkout(), "");
     }
 
-    /** Copies launcher, jars and profiles of a built checkout into a new directory. */
-    public Installation(final Path home, final Path checkout) {
+    /** Copies launcher, jars and profiles of a built checkout into a new directory, to be run with further JVM flags. */
+    public Installation(final Path home, final Path checkout, final String jvmFlags) {
         this.home = home;
+        this.jvmFlags = jvmFlags;
         Shell.run(
                 "install",
                 "-D",
@@ -48,7 +50,7 @@ public final class Installation {
                 "--chdir=" + temporary,
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "FENCEGATE_CACHE=" + home.resolve("cache"),
-                "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " "
+                "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " " + jvmFlags + " "
                         + System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "")));
         command.addAll(environment);
         command.add(home.resolve("bin/fencegate").toString());
@@ -56,7 +58,8 @@ public final class Installation {
         return command;
     }
 
-    private static Path checkout() {
+    /** Returns the checkout that this class was built in. */
+    public static Path checkout() {
         try {
             Path path = Path.of(Installation.class
                     .getProtectionDomain()
