@@ -6,6 +6,7 @@ import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -187,7 +188,7 @@ public final class FencedLock implements Lock {
 
     @Override
     public String toString() {
-        return "FencedLock[" + name + "]";
+        return "FencedLock[" + NameText.printable(name) + "]";
     }
 
     private boolean onAcquired(final Tenure tenure) {

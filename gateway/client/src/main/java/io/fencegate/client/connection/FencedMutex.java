@@ -4,6 +4,7 @@ import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
+import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,13 +58,15 @@ public final class FencedMutex {
      *
      * <p>The future completes on a background thread, so its continuations may block. If it, or a stage that depends on
      * it, is cancelled, timed out or otherwise completed before the lock is granted, the acquire is withdrawn and leaves
-     * no lease. A {@code get} that times out does not withdraw it.
+     * no lease. A {@code get} that times out does not withdraw it. After the grant, the lock is released if a {@code
+     * thenApply}, {@code thenAccept} or {@code thenCompose} stage that was to get it completes without running its
+     * function, as when it times out in an executor's queue or is rejected.
      *
      * @return a future that completes as {@link #acquire()} would return or throw
      */
     public CompletableFuture<HeldLock> acquireAsync() {
         return locks.acquireAsync(
-                request, Long.MAX_VALUE, tenure -> handleOf(tenure).orElse(null));
+                request, Long.MAX_VALUE, tenure -> handleOf(tenure).orElse(null), FencedMutex::discard);
     }
 
     /**
@@ -73,7 +76,15 @@ public final class FencedMutex {
      * @return a future that completes as {@link #tryAcquire} would return or throw
      */
     public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(final Duration wait) {
-        return locks.acquireAsync(request, TimeUnit.NANOSECONDS.convert(wait), this::handleOf);
+        return locks.acquireAsync(request, TimeUnit.NANOSECONDS.convert(wait), this::handleOf, FencedMutex::discard);
+    }
+
+    private static void discard(final Object value) {
+        if (value instanceof Optional<?> optional) {
+            optional.ifPresent(FencedMutex::discard);
+        } else if (value instanceof HeldLock held) {
+            held.close();
+        }
     }
 
     /** {@return the lock's name, which is also the resource that its holder writes to} */
@@ -83,7 +94,7 @@ public final class FencedMutex {
 
     @Override
     public String toString() {
-        return "FencedMutex[" + name() + "]";
+        return "FencedMutex[" + NameText.printable(name()) + "]";
     }
 
     private Optional<HeldLock> handleOf(final Tenure tenure) {

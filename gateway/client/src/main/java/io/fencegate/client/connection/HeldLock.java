@@ -7,6 +7,7 @@ import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
 import io.fencegate.client.connection.engine.WritePipeline;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import java.lang.ref.Reference;
 import java.util.Objects;
@@ -150,7 +151,8 @@ public final class HeldLock implements AutoCloseable {
 
     @Override
     public String toString() {
-        return "HeldLock[" + name() + " token=" + Token.describe(tenure.grant().token()) + "]";
+        return "HeldLock[" + NameText.printable(name()) + " token="
+                + Token.describe(tenure.grant().token()) + "]";
     }
 
     Tenure tenure() {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -91,6 +92,49 @@ class FencedMutexTest {
         blocker.close();
         await(() -> source.isCancelled() && gate.activeNames() == 0);
         assertEquals(Optional.empty(), other.election("stage").leader());
+    }
+
+    @Test
+    void aStageThatEndsInAnExecutorsQueueReleasesTheLock(final FencegateConnection gate) throws Exception {
+        final CompletableFuture<Runnable> queued = new CompletableFuture<>();
+        final CompletableFuture<HeldLock> source = gate.mutex("queued", HOUR).acquireAsync();
+        final CompletableFuture<Long> work = source.thenApplyAsync(FencedMutexTest::increment, queued::complete);
+        final Runnable task = queued.get();
+        assertTrue(source.get().isHeld());
+
+        assertInstanceOf(TimeoutException.class, failureOf(work.orTimeout(1, TimeUnit.MILLISECONDS)));
+        task.run();
+
+        await(() -> !source.join().isHeld() && gate.activeNames() == 0);
+        assertEquals(Optional.empty(), gate.read("queued"));
+    }
+
+    @Test
+    void aStageThatIsRejectedReleasesTheLock(final FencegateConnection gate) throws Exception {
+        final CompletableFuture<Optional<HeldLock>> source =
+                gate.mutex("rejected", HOUR).tryAcquireAsync(HOUR);
+        final Future<Void> work = source.thenAcceptAsync(granted -> increment(granted.orElseThrow()), task -> {
+            throw new RejectedExecutionException();
+        });
+
+        assertInstanceOf(RejectedExecutionException.class, failureOf(work));
+        await(() -> !source.join().orElseThrow().isHeld() && gate.activeNames() == 0);
+    }
+
+    @Test
+    void aStageThatTimesOutWhileItRunsKeepsTheLock(final FencegateConnection gate) throws Exception {
+        final CompletableFuture<HeldLock> running = new CompletableFuture<>();
+        final CompletableFuture<Void> work = gate.mutex("running", HOUR)
+                .acquireAsync()
+                .thenCompose(held -> {
+                    running.complete(held);
+                    return new CompletableFuture<>();
+                });
+
+        try (HeldLock held = running.get()) {
+            assertTrue(work.completeExceptionally(new TimeoutException()));
+            assertEquals(1, held.write(bytes("1")).sequence());
+        }
     }
 
     @Test

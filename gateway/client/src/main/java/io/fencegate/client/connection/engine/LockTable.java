@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The locks of one connection. A name has an entry only while it is held, awaited or being released. Thread-safe. */
@@ -88,11 +89,17 @@ public final class LockTable {
         }
     }
 
-    /** Like {@link #acquire}, but returns at once. {@code value} makes the future's value from the tenure or null. */
+    /**
+     * Like {@link #acquire}, but returns at once. {@code value} makes the future's value from the tenure or null, and
+     * {@code discard} releases a value that the application will never see.
+     */
     public <T> CompletableFuture<T> acquireAsync(
-            final LockRequest request, final long waitNs, final Function<Tenure, T> value) {
+            final LockRequest request,
+            final long waitNs,
+            final Function<Tenure, T> value,
+            final Consumer<Object> discard) {
         final Waiter waiter = new Waiter(request, waitNs > 0, null);
-        final AcquireFuture<T> future = new AcquireFuture<>(() -> updateIfWaiting(waiter, LockSlot::withdraw));
+        final AcquireFuture<T> future = new AcquireFuture<>(() -> updateIfWaiting(waiter, LockSlot::withdraw), discard);
         final Runnable delivery = () -> deliver(waiter, future, value);
         try {
             loop.update(() -> {
