@@ -48,7 +48,8 @@ public final class TextFiles {
                 }
             }
         }
-        throw new UnusableFileException("is too long: file=" + file + " lengthMax=" + lengthMax);
+        throw new UnusableFileException(
+                "is too long: file=" + file + " lengthMax=" + lengthMax + " bytes; check the path");
     }
 
     /**

@@ -60,7 +60,9 @@ class UserFilesTest {
     @Test
     void theClientLibraryRefusesAHugeEndpointsFileAndAPipe() throws Exception {
         final Path endpoints = huge("endpoints.properties");
-        assertEquals("The endpoints file is too long: file=" + endpoints + " lengthMax=1048576", endpointsRefusal());
+        assertEquals(
+                "The endpoints file is too long: file=" + endpoints + " lengthMax=1048576 bytes; check the path",
+                endpointsRefusal());
         assertRefused("leases --dir DIR", endpoints, "is too long");
 
         Files.delete(endpoints);

@@ -278,7 +278,7 @@ public final class JournalDirectory {
                 throw new JournalForeignException(
                         root.toString(),
                         "the directory has no checkpoint and is not empty: found=" + path.getFileName()
-                                + "; name a journal, a data directory or one numbered backup, or an empty directory for a new journal");
+                                + "; name a journal, a data directory or one numbered backup such as TARGET/backup-000001, or an empty directory for a new journal");
             }
         }
         return false;

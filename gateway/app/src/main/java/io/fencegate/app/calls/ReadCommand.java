@@ -43,7 +43,8 @@ import picocli.CommandLine.Parameters;
             "  two",
             "",
             "Exit codes: 0 success; 1 refused, for example NO_RECORD or UNKNOWN_RESOURCE (deleted or never written)"
-                    + " or TRIMMED (removed by retention); 2 invalid usage; 3 gateway unreachable."
+                    + " or TRIMMED (removed by retention); 2 invalid usage; 3 gateway unreachable; 4 the gateway was restored, or lost a"
+                    + " record that was printed."
         })
 public final class ReadCommand extends CallCommand {
     private static final int POLL_LIMIT = 64;

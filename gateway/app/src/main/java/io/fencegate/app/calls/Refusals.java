@@ -33,6 +33,8 @@ import java.util.Arrays;
  * <p>Pure functions; any thread.
  */
 final class Refusals {
+    private static final String VERIFY = "see fencegate audit --verify";
+
     private Refusals() {}
 
     static CommandException of(final FencegateException failure, final Path directory) {
@@ -71,13 +73,17 @@ final class Refusals {
             return unreachable(facts(failure), directory);
         }
         if (failure instanceof AcknowledgedWritesLostException) {
-            return violation("acknowledgedWritesLost", failure, "the gateway has lost acknowledged writes");
+            return violation("acknowledgedWritesLost", failure, "the gateway has lost acknowledged writes", VERIFY);
         }
         if (failure instanceof ForeignWritesException) {
-            return violation("foreignWrites", failure, "another writer used this ticket");
+            return violation("foreignWrites", failure, "another writer used this ticket", VERIFY);
         }
         if (failure instanceof GatewayWentBackException) {
-            return violation("gatewayWentBack", failure, "the gateway's journal was replaced or rolled back");
+            return violation(
+                    "gatewayWentBack",
+                    failure,
+                    "the gateway's journal was replaced or rolled back",
+                    "if it was restored, check what it has lost and run the command again; otherwise " + VERIFY);
         }
         return new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
     }
@@ -319,10 +325,10 @@ final class Refusals {
     }
 
     private static CommandException violation(
-            final String kind, final FencegateException failure, final String sentence) {
+            final String kind, final FencegateException failure, final String sentence, final String advice) {
         return new CommandException(
                 ExitCode.VIOLATION,
-                sentence + ": " + facts(failure) + "; see fencegate audit --verify",
+                sentence + ": " + facts(failure) + "; " + advice,
                 new JsonObject().put("violation", kind));
     }
 }

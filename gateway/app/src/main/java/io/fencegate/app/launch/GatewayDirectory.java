@@ -58,7 +58,8 @@ public final class GatewayDirectory {
                     ExitCode.USAGE,
                     "this directory holds a replicated gateway: dir=" + directory + "; start it with fencegate up"
                             + " --gateways " + (count > 0 ? count : "3 or fencegate gateway --node")
-                            + ", or choose another --dir for a single gateway");
+                            + ", or choose another --dir for a single gateway. To restore its members, restore into a new"
+                            + " --dir and then run fencegate journal import");
         }
     }
 

@@ -117,7 +117,8 @@ public final class CombinedCommand implements Callable<Integer> {
         Deployment.mountRoot();
         Shell.run("ip", "link", "set", "lo", "up");
         final Path home = Deployment.ROOT.resolve("product");
-        final Installation installation = new Installation(home, checkout == null ? Installation.checkout() : checkout, JVM_FLAGS);
+        final Installation installation =
+                new Installation(home, checkout == null ? Installation.checkout() : checkout, JVM_FLAGS);
         final long fromNs = System.nanoTime();
         final long first = seed.draw();
         final Totals totals = new Totals();
