@@ -14,17 +14,24 @@ import io.fencegate.client.Receipt;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.journal.Floor;
+import io.fencegate.journal.JournalConfig;
+import io.fencegate.storage.Gateway;
+import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A connection while its servers stop and start. */
 @ExtendWith(FencegateExtension.class)
@@ -75,5 +82,30 @@ class OutageTest {
         assertTrue(lasting.isHeld() && !brief.isHeld());
         await(() -> gate.activeNames() == 2);
         assertEquals(Optional.empty(), gate.election("timed").leader());
+    }
+
+    /** Without a seal key, a refusal has no proof that could heal the grant. */
+    @Test
+    void aTokenThatTheFloorHasPassedIsReplacedWithoutASealKey(
+            final EmbeddedFencegate kit, final FencegateConnection gate, @TempDir final Path journal) throws Exception {
+        final long before;
+        try (HeldLock held = gate.lock("floor").acquire()) {
+            before = held.token();
+        }
+        final GatewayConfig keyless = GatewayConfig.of(
+                kit.clientConfig().aeronDirectoryName(),
+                new JournalConfig(journal, 1 << 20, 0, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT));
+        final List<Throwable> failures = new CopyOnWriteArrayList<>();
+        kit.stopGateway();
+        final Gateway gateway = Gateway.launch(keyless, new Floor(before + 2), (agent, cause) -> failures.add(cause));
+        try (gateway;
+                FencegateConnection fresh = FencegateConnection.connect(kit.url() + "&timeout=60s");
+                HeldLock held = fresh.lock("floor").acquire()) {
+            assertTrue(held.token() >= before + 2);
+            assertEquals(1, held.write(bytes("a")).sequence());
+        } finally {
+            kit.startGateway();
+        }
+        assertEquals(List.of(), failures);
     }
 }
