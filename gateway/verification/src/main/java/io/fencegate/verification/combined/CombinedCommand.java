@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +53,9 @@ public final class CombinedCommand implements Callable<Integer> {
 
     /** Most servers live for seconds, so the optimising compiler costs more than it gives. */
     private static final String JVM_FLAGS = "-XX:TieredStopAtLevel=1";
+
+    /** Outages are intended here. The field keeps the logger, and so its level, from being collected. */
+    private static final Logger CLIENT_LOG = Logger.getLogger("io.fencegate.client");
 
     private final Terminal terminal;
 
@@ -114,6 +119,7 @@ public final class CombinedCommand implements Callable<Integer> {
 
     private int runInside() {
         MountNamespace.enterIsolated();
+        CLIENT_LOG.setLevel(Level.SEVERE);
         Deployment.mountRoot();
         Shell.run("ip", "link", "set", "lo", "up");
         final Path home = Deployment.ROOT.resolve("product");

@@ -72,7 +72,7 @@ final class ServerSteps {
     void restartOnFullDisk() {
         final Gateway gateway = partition.gateway();
         partition.pauseLoad();
-        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.RESERVE_BYTES / 2));
+        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.LOW_SPACE_BYTES));
         for (int restarts = random.nextInt(4) == 0 ? 2 : 1; restarts > 0; restarts--) {
             gateway.stop(gateway.nodes(), random.nextBoolean());
             gateway.start();
@@ -86,7 +86,7 @@ final class ServerSteps {
     void exhaustReserve() {
         final Gateway gateway = partition.gateway();
         final long refused = partition.load().refusedAsFull();
-        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.RESERVE_BYTES / 2));
+        gateway.nodes().forEach(node -> node.disk().shrink(Gateway.LOW_SPACE_BYTES));
         product.await("a write to be refused", () -> partition.load().refusedAsFull() > refused);
         if (random.nextBoolean()) {
             restart(random.nextBoolean());

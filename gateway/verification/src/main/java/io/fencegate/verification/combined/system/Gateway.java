@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /** A single or replicated gateway on loopback, whose processes each have a disk. Not thread-safe. */
 public final class Gateway implements AutoCloseable {
-    /** The disk reserve of every gateway. */
-    public static final long RESERVE_BYTES = 64 << 20;
+    /** Below the default disk reserve, but above the 128 MiB without which a member's archive does not start. */
+    public static final long LOW_SPACE_BYTES = 200 << 20;
 
     private static final int PORTS_PER_MEMBER = 10;
 
@@ -77,7 +77,6 @@ public final class Gateway implements AutoCloseable {
     private List<String> optionsOf(final Layout layout) {
         final Map<String, String> settings = new TreeMap<>(layout.settings());
         settings.put(Settings.GATEWAY_PARTITION.name(), layout.partition() + "/" + PartitionModel.COUNT);
-        settings.put(Settings.JOURNAL_FREE_FLOOR.name(), Long.toString(RESERVE_BYTES));
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
             settings.put(Settings.GATEWAY_MEMBERS.name(), join(member -> endpoint(member, 0)));
