@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.journal.backup.BackupFiles;
+import io.fencegate.journal.backup.FileCopy;
 import io.fencegate.journal.backup.LiveCopy;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.disk.JournalDirectory;
@@ -29,11 +31,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups of a journal that is being written, and restores from whole and broken ones. */
 class JournalBackupTest {
     private static final String FIRST_SEGMENT = "journal/gen-000000000001/seg-000001/20000101F.cq4";
     private static final Consumer<String> QUIET = step -> {};
+    private static final int DELETION_CRC = -1;
     private static final Floor HIGH = new Floor(1_000_000);
 
     private final JournalRig rig = new JournalRig();
@@ -136,6 +141,30 @@ class JournalBackupTest {
         });
         assertEquals(62, result.position());
         restore(HIGH);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, orders token=11 last=11/1 at 1/3", "true, invoices token=12 last=12/1 at 1/7"})
+    void aReclaimDuringACopyCountsOnlyIfTheCopyHasItsDeletion(final boolean isBeforeEnd, final String expected)
+            throws IOException {
+        Files.createDirectories(restored);
+        try (Journal journal = JournalRig.open(source)) {
+            rig.raise(journal, 0, "orders", 11);
+            rig.write(journal, 0, 11, 1, "one");
+            new LiveCopy(source, new BackupFiles(restored, new FileCopy(bytes -> {}))).run(() -> {
+                final LiveCopy.End earlier = new JournalEnd(source).find();
+                journal.appender().appendAccepted(0, 11, 2, DELETION_CRC, JournalRig.utf8(""), 0, 0);
+                journal.appender().appendFenceReclaimed(0, 11);
+                journal.fenceLog().appendReclaim(0, 11);
+                rig.raise(journal, 0, "invoices", 12);
+                rig.write(journal, 0, 12, 1, "two");
+                return isBeforeEnd ? new JournalEnd(source).find() : earlier;
+            });
+        }
+
+        JournalBackup.verify(restored, isBeforeEnd ? 7 : 3, source);
+        Journal.open(JournalRig.config(restored), HIGH, rig).close();
+        assertEquals(List.of(expected), rig.told);
     }
 
     @Test

@@ -27,9 +27,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ol>
  *   <li>The segments are listed and opened first, so retention cannot take them away.
  *   <li>Then the start of history is fixed, and then the checkpoint, which is therefore not before it.
- *   <li>Then the fence log's synced positions are fixed, so they are not after the last record.
+ *   <li>Then the fence log's synced positions and its end are fixed, so they are not after the last record. A later
+ *       reclaim would drop a record whose deletion the copy lacks. Recovery takes later fences from the records.
  *   <li>Then the last record is chosen, and nothing after it is copied, so the records have no holes.
- *   <li>Then the fence log's entries are read, so they include the fence of every record.
  * </ol>
  *
  * <p>If retention removes a segment that was not open yet, or the gateway restarts, these steps are repeated. Complete
@@ -173,14 +173,18 @@ public final class LiveCopy {
         discardRemoved(segments);
         openAhead(segments);
         final List<Long> trimmed = source.trimmed();
-        final End end = tryOpenState(trimmed) ? endFinder.find() : null;
+        if (!tryOpenState(trimmed)) {
+            return null;
+        }
+        final long[] stateEnds = measureState();
+        final End end = endFinder.find();
         if (end == null || end.generation > generationLast) {
             return null;
         }
         final Segment last = new Segment(end.generation, end.segment);
         final SortedSet<Segment> wanted = upTo(last, segments);
         openAhead(wanted);
-        copyState();
+        copyState(stateEnds);
         boolean isWhole = true;
         for (final Segment segment : wanted) {
             if (!complete.containsKey(segment)
@@ -281,11 +285,19 @@ public final class LiveCopy {
         FileBytes.fill(ByteBuffer.wrap(file.head), file.channel, 0);
     }
 
-    /** Everything before a written byte is written too, so later files are measured first, and each before it is read. */
-    private void copyState() throws IOException {
-        for (int i = openState.size() - 1; i >= 0; i--) {
+    /** Everything before a written byte is written too, so later files are measured first. */
+    private long[] measureState() throws IOException {
+        final long[] ends = new long[openState.size()];
+        for (int i = ends.length - 1; i >= 0; i--) {
+            ends[i] = writtenLength(openState.get(i).channel);
+        }
+        return ends;
+    }
+
+    private void copyState(final long[] ends) throws IOException {
+        for (int i = ends.length - 1; i >= 0; i--) {
             final SourceFile file = openState.get(i);
-            target.copy(file, writtenLength(file.channel));
+            target.copy(file, ends[i]);
             copiedForRound.add(file.name);
         }
     }
