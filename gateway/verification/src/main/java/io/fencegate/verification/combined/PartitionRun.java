@@ -26,6 +26,7 @@ final class PartitionRun implements AutoCloseable {
     private final Followers followers;
     private Gateway gateway;
     private int gateways;
+    private long trimmed;
 
     /** Starts nothing yet. The settings apply to each of the partition's gateways. */
     PartitionRun(
@@ -65,6 +66,11 @@ final class PartitionRun implements AutoCloseable {
 
     Gateway gateway() {
         return gateway;
+    }
+
+    /** Returns the most records that retention was seen to have removed. */
+    long trimmed() {
+        return trimmed;
     }
 
     /** Returns a stopped gateway with empty disks at the partition's address. */
@@ -131,6 +137,7 @@ final class PartitionRun implements AutoCloseable {
 
     /** Checks that no history is missing but what retention was allowed to remove. */
     void checkRetained(final long positionFirst) {
+        trimmed = Math.max(trimmed, positionFirst - 1);
         if (settings.containsKey(Settings.JOURNAL_RETAIN_LENGTH.name())) {
             model.allowTrim(positionFirst);
         }

@@ -11,7 +11,6 @@ import java.util.Random;
 /** What operators and faults do to a running gateway. Each step leaves it running. Not thread-safe. */
 final class ServerSteps {
     private static final int MEMBERS = 3;
-    private static final long FULL_DISK_MS = 8_000;
 
     private final PartitionRun partition;
     private final Product product;
@@ -103,9 +102,9 @@ final class ServerSteps {
             node.process().tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
         }
         // Sealing a segment frees space, so the disk is filled repeatedly.
-        product.awaitAtMost(FULL_DISK_MS, () -> {
+        product.await("the full disk to take effect", () -> {
             node.disk().fill();
-            return node.process().isDown() || partition.load().refusedAsFull() > refused;
+            return !node.process().server().isAlive() || partition.load().refusedAsFull() > refused;
         });
         node.disk().free();
         if (gateway.isReplicated()) {

@@ -24,7 +24,7 @@ final class Totals {
         followed += partition.followers().printed();
         backups += backupCount;
         reclaims += journal.reclaims();
-        trimmed += journal.positionFirst() - 1;
+        trimmed += partition.trimmed();
     }
 
     ResultLine addTo(final ResultLine line) {

@@ -28,6 +28,7 @@ class CombinedIT {
         final Map<String, Integer> summary = run.summary();
         assertTrue(summary.get("steps") >= 12, run::toString);
         assertTrue(summary.get("acknowledged") > 1_000, run::toString);
+        assertTrue(summary.get("refusedAsFull") > 0, run::toString);
         assertTrue(summary.get("followed") > 100, run::toString);
         assertTrue(summary.get("backupsRestored") >= 2, run::toString);
         assertTrue(summary.get("reclaimsRetained") > 0, run::toString);
