@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -140,12 +141,7 @@ final class RunningRoles {
             final RoleStat member = new RoleStat("gateway", "node" + id);
             member.put("pid", counters.pid());
             MemberCounters.read(counters, member);
-            counters.forEach((typeId, key, label, value) -> {
-                final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
-                if (counter != null) {
-                    put(member, counter, label, value);
-                }
-            });
+            putGatewayCounters(member, counters);
             GatewayErrors.read(
                     aeronDirectory,
                     (count, first, last, error) -> member.add("errorLog", CountersFile.firstLine(error), count));
@@ -165,11 +161,9 @@ final class RunningRoles {
             final RoleStat system = new RoleStat("driver", "");
             system.put("pid", counters.pid());
             system.put("aeronDirectory", driver.toString());
+            putGatewayCounters(gateway, counters);
             counters.forEach((typeId, key, label, value) -> {
-                final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
-                if (counter != null) {
-                    put(gateway, counter, label, value);
-                } else if (typeId == AeronCounters.DRIVER_SYSTEM_COUNTER_TYPE_ID) {
+                if (typeId == AeronCounters.DRIVER_SYSTEM_COUNTER_TYPE_ID) {
                     put(system, key.getInt(0), value);
                 }
             });
@@ -194,6 +188,26 @@ final class RunningRoles {
         } catch (final IOException unreadable) {
             throw unreadable(driver, unreadable);
         }
+    }
+
+    /** The driver reuses the ids of closed counters, so the order in its file varies between starts. */
+    private static void putGatewayCounters(final RoleStat gateway, final CountersFile counters) {
+        record Reading(GatewayCounter counter, String label, long value) {
+            int verdictIndex() {
+                final List<String> verdicts =
+                        counter.verdicts().stream().map(Enum::name).toList();
+                return verdicts.isEmpty() ? 0 : verdicts.indexOf(counter.member(label));
+            }
+        }
+        final List<Reading> readings = new ArrayList<>();
+        counters.forEach((typeId, key, label, value) -> {
+            final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
+            if (counter != null) {
+                readings.add(new Reading(counter, label, value));
+            }
+        });
+        readings.sort(Comparator.comparing(Reading::counter).thenComparingInt(Reading::verdictIndex));
+        readings.forEach(reading -> put(gateway, reading.counter, reading.label, reading.value));
     }
 
     private static void put(

@@ -13,6 +13,7 @@ import io.fencegate.app.config.Source;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClientDriverDirectories;
 import io.fencegate.storage.GatewayErrors;
+import io.fencegate.storage.line.GatewayCounter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,26 @@ class RunningRolesTest {
                         .epochClock(() -> System.currentTimeMillis() - 30_000));
                 CountersFile counters = CountersFile.open(Path.of(driver.aeronDirectoryName()))) {
             assertEquals(ProcessHandle.current().pid(), counters.pid());
+        }
+    }
+
+    @Test
+    void gatewayCountersAreListedInOneOrderWhateverTheirIds() {
+        try (MediaDriver driver = EmbeddedDriver.launch(ClientDriverDirectories.newContext(directory));
+                Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            aeron.addCounter(GatewayCounter.JOURNAL_POSITION.typeId(), "second");
+            aeron.addCounter(GatewayCounter.STATE.typeId(), "first");
+            final Configuration configuration = Configuration.of(
+                    Settings.all(),
+                    List.of(new Source(
+                            "test", Map.of(Settings.CLIENT_AERON_DIRECTORY.name(), driver.aeronDirectoryName()))));
+
+            final RoleStat gateway =
+                    RunningRoles.of(configuration, directory).read().get(0);
+
+            assertEquals(
+                    List.of("state", "journalPosition"),
+                    List.copyOf(gateway.lines(true).keySet()));
         }
     }
 
