@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells a new store from one whose volume is not mounted. Both are a directory without resources, so the evidence has to
+ * Distinguishes a new store from one whose volume is not mounted. Both are a directory without resources, so the evidence has to
  * come from outside it. Without a table of mounts, as on systems other than Linux, there is none.
  *
  * <p>Thread-safe.

@@ -61,7 +61,7 @@ public final class JournalSeeding implements AutoCloseable {
     private boolean hasTriedTakeBack;
 
     /**
-     * What a member's start is told.
+     * The options of a member's start.
      *
      * @param floor the token floor of a new journal, or {@link Floor#UNTOLD} if none may be created
      * @param partition that the member is set to
@@ -86,7 +86,7 @@ public final class JournalSeeding implements AutoCloseable {
      *
      * @param config of the member's journal
      * @param peers the cluster
-     * @param start what the member is told
+     * @param start the options of the member's start
      * @param progress receives one-line notices
      */
     public JournalSeeding(
