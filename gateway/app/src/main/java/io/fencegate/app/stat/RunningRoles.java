@@ -190,15 +190,17 @@ final class RunningRoles {
         }
     }
 
+    /** The value of one of a gateway's counters. */
+    private record Reading(GatewayCounter counter, String label, long value) {
+        int verdictIndex() {
+            final List<String> verdicts =
+                    counter.verdicts().stream().map(Enum::name).toList();
+            return verdicts.isEmpty() ? 0 : verdicts.indexOf(counter.member(label));
+        }
+    }
+
     /** The driver reuses the ids of closed counters, so the order in its file varies between starts. */
     private static void putGatewayCounters(final RoleStat gateway, final CountersFile counters) {
-        record Reading(GatewayCounter counter, String label, long value) {
-            int verdictIndex() {
-                final List<String> verdicts =
-                        counter.verdicts().stream().map(Enum::name).toList();
-                return verdicts.isEmpty() ? 0 : verdicts.indexOf(counter.member(label));
-            }
-        }
         final List<Reading> readings = new ArrayList<>();
         counters.forEach((typeId, key, label, value) -> {
             final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
