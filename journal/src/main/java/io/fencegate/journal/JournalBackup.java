@@ -75,16 +75,26 @@ public final class JournalBackup {
     }
 
     /**
+     * Checks whether a journal belongs to a backup.
+     *
+     * @param journal a journal's directory
+     * @return true if it does
+     * @throws IOException if reading fails
+     */
+    public static boolean isBackup(final Path journal) throws IOException {
+        return BackupGuard.isBackupJournal(journal);
+    }
+
+    /**
      * Checks that a backup has exactly the files that a restore would copy. Does nothing for a journal that is no backup.
      *
      * @param journal a journal's directory
-     * @return whether it is a backup
      * @throws IOException if reading fails
      * @throws JournalCorruptException if the backup is incomplete or damaged
      */
-    public static boolean checkManifest(final Path journal) throws IOException {
-        if (!BackupGuard.isBackupJournal(journal)) {
-            return false;
+    public static void checkManifest(final Path journal) throws IOException {
+        if (!isBackup(journal)) {
+            return;
         }
         final Path real = journal.toRealPath();
         final Map<String, Manifest.Content> listed =
@@ -106,7 +116,6 @@ public final class JournalBackup {
                                 journal.resolve(name).toString(), 0, "this file is not in the backup's manifest");
                     });
         }
-        return true;
     }
 
     /**

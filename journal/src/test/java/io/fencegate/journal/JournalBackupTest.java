@@ -341,7 +341,8 @@ class JournalBackupTest {
         final Path journal =
                 JournalBackup.run(source, backups, QUIET).directory().resolve("journal");
         Files.delete(journal.resolve("writer.role"));
-        assertTrue(JournalBackup.checkManifest(journal));
+        assertTrue(JournalBackup.isBackup(journal));
+        JournalBackup.checkManifest(journal);
 
         final JournalDirectory directory = new JournalDirectory(journal);
         Files.copy(directory.checkpoint(1), directory.checkpoint(2));

@@ -319,7 +319,8 @@ public final class AuditCommand implements Callable<Integer> {
     private ExitCode printReport(final Path journal) {
         final boolean isBackup;
         try {
-            isBackup = JournalBackup.checkManifest(journal);
+            JournalBackup.checkManifest(journal);
+            isBackup = JournalBackup.isBackup(journal);
         } catch (final IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         } catch (final JournalCorruptException broken) {
