@@ -6,6 +6,7 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
@@ -43,13 +44,25 @@ class ReleasedApiTest {
                                 new JApiCmpArchive(released, "released"),
                                 new JApiCmpArchive(current(released, leftOut), "current"))
                         .stream()
-                        .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
+                        .filter(ReleasedApiTest::isBroken)
                         .toList();
 
         assertEquals(
                 List.of(leftOut),
                 broken.stream().map(JApiClass::getFullyQualifiedName).toList(),
                 () -> report(broken));
+    }
+
+    /** japicmp counts the removal of a constructor with generic parameters even if no program could call it. */
+    private static boolean isBroken(final JApiClass type) {
+        type.getConstructors()
+                .removeIf(constructor -> constructor
+                        .getAccessModifier()
+                        .getOldModifier()
+                        .filter(access ->
+                                access == AccessModifier.PACKAGE_PROTECTED || access == AccessModifier.PRIVATE)
+                        .isPresent());
+        return !type.isBinaryCompatible() || !type.isSourceCompatible();
     }
 
     /** Today's version of each released class, whichever module it is in. */
