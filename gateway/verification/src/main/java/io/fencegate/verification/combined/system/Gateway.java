@@ -17,8 +17,13 @@ import java.util.stream.Stream;
 
 /** A single or replicated gateway on loopback, whose processes each have a disk. Not thread-safe. */
 public final class Gateway implements AutoCloseable {
-    /** Below the default disk reserve, but above the 128 MiB without which a member's archive does not start. */
-    public static final long LOW_SPACE_BYTES = 200 << 20;
+    /**
+     * Below half the disk reserve, where a member's journal is full too, but above the 128 MiB without which its archive
+     * does not start.
+     */
+    public static final long LOW_SPACE_BYTES = 300 << 20;
+
+    private static final String RESERVE = "1g";
 
     private static final int PORTS_PER_MEMBER = 10;
 
@@ -77,6 +82,7 @@ public final class Gateway implements AutoCloseable {
     private List<String> optionsOf(final Layout layout) {
         final Map<String, String> settings = new TreeMap<>(layout.settings());
         settings.put(Settings.GATEWAY_PARTITION.name(), layout.partition() + "/" + PartitionModel.COUNT);
+        settings.put(Settings.JOURNAL_FREE_FLOOR.name(), RESERVE);
         if (isReplicated()) {
             settings.put(Settings.JOURNAL_DURABILITY.name(), "replicated");
             settings.put(Settings.GATEWAY_MEMBERS.name(), join(member -> endpoint(member, 0)));
