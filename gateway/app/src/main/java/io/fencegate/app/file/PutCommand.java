@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example:",
-            "  $ fencegate file put /srv/store report --token 3 -- ./report.sh",
+            "  $ fencegate file put /srv/store report --token 3 -- make-report",
             "  PUBLISHED resource=report token=3 sequence=1",
             "",
             "Exit codes: 0 published; 1 STALE_TOKEN; 2 invalid usage, or the directory cannot be used;"
