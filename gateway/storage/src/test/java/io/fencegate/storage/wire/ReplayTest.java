@@ -215,25 +215,26 @@ class ReplayTest {
     void aReaderThatTakesNothingDelaysNoWriterAndIsSentAway(final boolean isUdp) {
         fixture.limits = IMPATIENT;
         fixture.launch();
-        try (WireClient alice = fixture.welcomed(ALICE);
-                WireClient deaf = fixture.replaying(isUdp)) {
+        try (WireClient alice = fixture.welcomed(ALICE)) {
             alice.open("orders", T1);
             for (int i = 1; i <= 1_000; i++) {
                 alice.write(0, T1, i, payload(i));
             }
-            deaf.sendReplay("orders", 0, 0, 0, true);
-            WireFixture.await("it is served", () -> replays() == 1);
-            // More than fits its log: it stands still, the others go on.
-            assertEquals(1_001, replay("orders", 0, 0, 0).size());
-            long sequence = 1_000;
-            while (replays() > 0) {
-                sequence++;
-                assertEquals(
-                        "WriteAccepted ACCEPTED",
-                        alice.write(0, T1, sequence, "on time").brief());
+            try (WireClient deaf = fixture.replaying(isUdp)) {
+                deaf.sendReplay("orders", 0, 0, 0, true);
+                WireFixture.await("it is served", () -> replays() == 1);
+                // More than fits its log: it stands still, the others go on.
+                assertEquals(1_001, replay("orders", 0, 0, 0).size());
+                long sequence = 1_000;
+                while (replays() > 0) {
+                    sequence++;
+                    assertEquals(
+                            "WriteAccepted ACCEPTED",
+                            alice.write(0, T1, sequence, "on time").brief());
+                }
+                assertTrue(sequence > 1_000);
+                WireFixture.await("its publication ends", () -> !deaf.requests.isConnected());
             }
-            assertTrue(sequence > 1_000);
-            WireFixture.await("its publication ends", () -> !deaf.requests.isConnected());
         }
     }
 
@@ -242,24 +243,26 @@ class ReplayTest {
     void aReaderThatTakesLittleAtATimeIsNotSentAway() {
         fixture.limits = IMPATIENT;
         fixture.launch();
-        try (WireClient alice = fixture.welcomed(ALICE);
-                WireClient slow = fixture.replaying(false)) {
+        try (WireClient alice = fixture.welcomed(ALICE)) {
             alice.open("orders", T1);
             for (int i = 1; i <= 1_000; i++) {
                 alice.write(0, T1, i, payload(i));
             }
-            slow.sendReplay("orders", 0, 0, 0, false);
-            final long beganNs = System.nanoTime();
-            for (int i = 1; i <= 20; i++) {
-                WireFixture.await("a record", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) > 0);
-                final long restNs = beganNs + i * IMPATIENT.answerTimeoutNs() / 10;
-                WireFixture.await("a while", () -> System.nanoTime() - restNs > 0);
+            try (WireClient slow = fixture.replaying(false)) {
+                slow.sendReplay("orders", 0, 0, 0, false);
+                final long beganNs = System.nanoTime();
+                for (int i = 1; i <= 20; i++) {
+                    WireFixture.await(
+                            "a record", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) > 0);
+                    final long restNs = beganNs + i * IMPATIENT.answerTimeoutNs() / 10;
+                    WireFixture.await("a while", () -> System.nanoTime() - restNs > 0);
+                }
+                Reply reply = slow.reply();
+                while ("ReplayedRecord".equals(reply.name)) {
+                    reply = slow.reply();
+                }
+                assertEquals("ReplayEnded FOUND", reply.brief());
             }
-            Reply reply = slow.reply();
-            while ("ReplayedRecord".equals(reply.name)) {
-                reply = slow.reply();
-            }
-            assertEquals("ReplayEnded FOUND", reply.brief());
         }
     }
 
