@@ -65,9 +65,8 @@ class StaleLeaderTest {
     @Test
     void aWinnerWhoseOnlyVoterRefusesItStartsAnotherElection() throws IOException {
         write("first");
-        cluster.stop(VOTER);
+        stopAllButMemberZero();
         voteInALaterTerm(VOTER);
-        cluster.stop(2);
         try (Aeron aeron = connect(0)) {
             electWithoutFollowing(aeron);
 
@@ -78,6 +77,14 @@ class StaleLeaderTest {
         }
         cluster.start(2);
         assertEquals(List.of("first", "second"), cluster.finish());
+    }
+
+    /** A leader stops last. Otherwise member 0 starts an election with a live peer, which counts as its follower. */
+    private void stopAllButMemberZero() {
+        cluster.awaitEqualPositions();
+        final boolean voterLeads = cluster.leader() == VOTER;
+        cluster.stop(voterLeads ? 2 : VOTER);
+        cluster.stop(voterLeads ? VOTER : 2);
     }
 
     /** Votes in the voter's name, so that member 0 wins an election and then waits for a follower. */
