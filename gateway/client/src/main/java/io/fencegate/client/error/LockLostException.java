@@ -2,21 +2,21 @@ package io.fencegate.client.error;
 
 import io.fencegate.core.grant.Token;
 
-/** A lock is no longer held. A write that fails with this exception was not written. */
+/** Thrown when a lock is no longer held. A write that fails with this exception was not written. */
 public final class LockLostException extends FencegateException {
     private static final long serialVersionUID = 1L;
 
     /** The lock's name. */
     private final String resource;
 
-    /** The token of the tenure that ended. */
+    /** The token under which the lock was held. */
     private final long token;
 
     /**
      * Creates the exception.
      *
      * @param resource the lock's name
-     * @param token the token of the tenure that ended
+     * @param token the token under which the lock was held
      * @param reason a clause that follows "because"
      * @param cause the server's refusal, or null
      */
@@ -34,7 +34,7 @@ public final class LockLostException extends FencegateException {
         return resource;
     }
 
-    /** {@return the token of the tenure that ended} */
+    /** {@return the token under which the lock was held} */
     public long token() {
         return token;
     }

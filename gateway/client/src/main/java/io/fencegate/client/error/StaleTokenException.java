@@ -5,7 +5,7 @@ import io.fencegate.core.grant.Verdict;
 /**
  * Thrown when the token is below the resource's fence; the grant can never write again. Usually the lease ended and a
  * newer holder opened the resource. If {@link #fenceClientId()} is 0, the fence is instead the token floor set when the
- * gateway was restored or replaced.
+ * gateway was restored or replaced, or the highest fence that it has reclaimed.
  */
 public final class StaleTokenException extends FencedException {
     private static final long serialVersionUID = 1L;

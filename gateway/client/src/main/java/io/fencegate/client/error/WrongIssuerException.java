@@ -3,8 +3,8 @@ package io.fencegate.client.error;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * The gateway enforces the tokens of another issuer: the sequencer, another lock service, or this one before it was
- * rebuilt. Nothing was written, and no fence was raised.
+ * Thrown when the gateway enforces the tokens of another issuer: the sequencer, another lock service, or this one
+ * before it was rebuilt. Nothing was written, and no fence was raised.
  */
 public final class WrongIssuerException extends RefusedException {
     private static final long serialVersionUID = 1L;

@@ -10,13 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a lock service stores about itself beside its locks, as the text {@code NAME} or {@code NAME+OFFSET}. The name is
- * random, so a rebuilt service is another issuer. An operator sets the offset to lift its tokens above a gateway's fences.
+ * A lock service's identity, which it stores beside its locks as the text {@code NAME} or {@code NAME+OFFSET}. The name
+ * is random, so a rebuilt service is another issuer. An operator sets the offset to lift its tokens above a gateway's
+ * fences.
  *
  * <p>Immutable and thread-safe.
  *
- * @param issuer of the service's tokens
- * @param offset added to each of its numbers
+ * @param issuer the issuer of the service's tokens
+ * @param offset added to each zxid or revision to make a token
  */
 public record IssuerRecord(Issuer issuer, long offset) {
     private static final Pattern TEXT = Pattern.compile("([^+\\s]+)(?:\\s*\\+\\s*(\\d+))?");

@@ -1,2 +1,2 @@
-/** Public API: what a lock service other than the sequencer implements, to stand behind {@code FencedLock}. */
+/** Public API: the interfaces that a lock service other than the sequencer implements to back a {@code FencedLock}. */
 package io.fencegate.client.external;

@@ -18,7 +18,6 @@ record Entry(Kind kind, long token, long number, Path path) {
 
     private static final Pattern NAME = Pattern.compile("(fence|staging|data)-([0-9]{19})-([0-9]{1,18})");
 
-    /** What an entry is for. */
     enum Kind {
         /** An empty file: this token has been opened. */
         FENCE,

@@ -59,7 +59,10 @@ public final class FencedFile implements Closeable {
         }
     }
 
-    /** Each holder writes before it lists. So of two, the older sees the newer's fence, or the newer the older's staging. */
+    /**
+     * Each holder creates its entries before it lists the directory. Of two concurrent holders, either the older sees
+     * the newer's fence, or the newer sees the older's staging directory.
+     */
     private void raiseFence() throws IOException {
         Files.createDirectory(staging.path());
         steps.accept(Step.STAGING_CREATED);
@@ -74,7 +77,7 @@ public final class FencedFile implements Closeable {
         }
         directory.sync();
         steps.accept(Step.OLDER_HOLDERS_REVOKED);
-        // Only now, because a holder whose listing misses a deleted fence must have been revoked.
+        // Older fences are deleted last, so that a holder whose listing misses one has already been revoked.
         for (final Entry fence : directory.list(Entry.Kind.FENCE)) {
             if (fence.token() < token) {
                 Files.deleteIfExists(fence.path());
@@ -162,7 +165,8 @@ public final class FencedFile implements Closeable {
         directory.sync();
         directory.markPublished();
         steps.accept(Step.PUBLISHED);
-        // The first reading refuses a damaged setting in time. Another holder of this token may have raised it since.
+        // The earlier read rejected a damaged keep file before publishing. Read it again, because another holder of
+        // this token may have raised the count since.
         deleteOldVersions(version, Math.max(keepCountBefore, directory.keepCount()));
         return version.number();
     }
@@ -175,8 +179,9 @@ public final class FencedFile implements Closeable {
     }
 
     /**
-     * Each put claims, cancels the other claims of its token, and only then chooses its sequence. So of two puts, the one
-     * that claimed first has either published before the other chooses, or fails to rename and tries again.
+     * A put claims its draft, cancels the other claims under its token, and only then chooses its sequence. Of two
+     * puts, the one that claimed first has either published before the other chooses, or fails to rename and tries
+     * again.
      */
     private Entry publishDraft() throws IOException {
         for (long backoffNs = BACKOFF_MIN_NS; ; backoffNs = Math.min(2 * backoffNs, BACKOFF_MAX_NS)) {
@@ -205,7 +210,7 @@ public final class FencedFile implements Closeable {
                 + 1;
     }
 
-    /** Counts back from this put's version: that one is on disk, and no older one can appear under the listing. */
+    /** Counts back from this put's version, which is on disk; no older version can appear during the listing. */
     private void deleteOldVersions(final Entry version, final int keepCount) throws IOException {
         final List<Entry> older = directory.versionsBefore(version);
         for (final Entry old : older.subList(0, Math.max(0, older.size() - (keepCount - 1)))) {

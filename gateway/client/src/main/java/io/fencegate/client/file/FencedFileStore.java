@@ -33,9 +33,9 @@ public final class FencedFileStore {
     private final MountCheck mountCheck;
 
     /**
-     * Names a store, without touching it.
+     * Refers to a store, without accessing the file system.
      *
-     * @param directory which must exist when it is used: it is never created
+     * @param directory the store's directory; it is never created, so it must exist when the store is used
      */
     public FencedFileStore(final Path directory) {
         this(directory, false, MountCheck.ofHost());
@@ -48,9 +48,9 @@ public final class FencedFileStore {
     }
 
     /**
-     * Names a store in which some resource has been opened before, without touching it.
+     * Refers to a store in which some resource has been opened before, without accessing the file system.
      *
-     * @param directory of the store
+     * @param directory the store's directory
      * @return a store whose methods throw an {@link IOException} while the directory has no resources
      */
     public static FencedFileStore existing(final Path directory) {

@@ -30,9 +30,11 @@ final class MountCheck {
     private volatile boolean wasMountPoint;
 
     /**
-     * @param mounts the table of what is mounted
-     * @param fstab the table of what should be
-     * @param records holds an empty file for each store that was seen to be a mount point; none is written
+     * Creates a check.
+     *
+     * @param mounts the table of mounted file systems
+     * @param fstab the table of configured file systems
+     * @param records a directory with an empty file for each store that was seen to be a mount point; none is written
      *     if this path is relative
      */
     MountCheck(final Path mounts, final Path fstab, final Path records) {

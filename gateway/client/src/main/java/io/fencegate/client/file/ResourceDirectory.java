@@ -27,14 +27,14 @@ import java.util.stream.Stream;
 
 /** The directory of one resource, and the file system calls on it. It follows no symbolic link. Thread-safe. */
 final class ResourceDirectory {
-    /** How often a step is repeated that other holders can undo. */
+    /** The most attempts at a step that other holders can undo. */
     static final int ATTEMPTS_MAX = 1000;
 
     private static final int READABLE_LENGTH_MAX = 64;
     private static final int HASH_LENGTH = 16;
     private static final int KEEP_LENGTH_MAX = 16;
 
-    /** Created before any version is deleted, so that a listing without one is known to have missed it. */
+    /** A marker created before any version is deleted. If it exists, a listing without versions was incomplete. */
     private static final String PUBLISHED = "published";
 
     private final String resource;
@@ -54,7 +54,7 @@ final class ResourceDirectory {
         }
     }
 
-    /** The hash tells names apart, also where the file system ignores case; the rest is for people. */
+    /** The hash keeps names distinct, even where the file system ignores case. The prefix is only for readability. */
     static String nameOf(final String resource) {
         final String readable = resource.replaceAll("[^A-Za-z0-9]", "_").toLowerCase(Locale.ROOT);
         try {
@@ -138,8 +138,8 @@ final class ResourceDirectory {
     }
 
     /**
-     * Finds the newest version. Versions are deleted oldest first, so if the newest listed one still exists, no newer one
-     * was deleted under the listing.
+     * Finds the newest version. Versions are deleted oldest first, so if the newest listed one still exists, no newer
+     * one was deleted during the listing.
      */
     Optional<Entry> newest() throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -156,7 +156,7 @@ final class ResourceDirectory {
                 path.toString(), null, "the resource was published, but its newest version is missing");
     }
 
-    /** Returns the versions that are older than one, oldest first. */
+    /** Returns the versions that are older than the given one, oldest first. */
     List<Entry> versionsBefore(final Entry version) throws IOException {
         return list(Entry.Kind.DATA).stream()
                 .filter(other -> Entry.OLDEST_FIRST.compare(other, version) < 0)

@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 
 /**
- * The directory of one open. Whatever a holder changes for readers is a rename out of it or into it, so deleting it
- * revokes that holder. It follows no symbolic link.
+ * The directory of one open. Every change that readers can see is a rename out of it or into it, so deleting it revokes
+ * that holder. It follows no symbolic link.
  */
 record StagingDirectory(Path path) {
     private static final String DRAFT = "draft";
@@ -62,7 +62,7 @@ record StagingDirectory(Path path) {
         }
     }
 
-    /** The claimed name goes first, because another holder may rename it to the other one. */
+    /** Deletes the claimed file first, because another holder may rename it back to the draft. */
     void deleteDraft() throws IOException {
         Files.deleteIfExists(path.resolve(CLAIMED));
         Files.deleteIfExists(path.resolve(DRAFT));

@@ -2,7 +2,7 @@ package io.fencegate.client.file;
 
 import java.io.IOException;
 
-/** A higher token has opened the resource in a {@link FencedFileStore}. Nothing was published. */
+/** Thrown when a higher token has opened the resource in a {@link FencedFileStore}. Nothing was published. */
 public final class StaleFileTokenException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -24,7 +24,7 @@ public final class Login {
     /** Longest secret, in bytes. */
     public static final int SECRET_LENGTH_MAX = 1024;
 
-    /** Sequencer and gateway may have different files of credentials, which may change. */
+    /** The sequencer and the gateway may have different credentials files, and each file may change. */
     private static final int KEYS_MAX = 4;
 
     private final Map<String, byte[]> keys = new LinkedHashMap<>() {
@@ -89,7 +89,7 @@ public final class Login {
         return principal;
     }
 
-    /** What the client must know to answer a challenge: slow, the first time. */
+    /** Derives the client key for a challenge's salt and iterations. Slow, unless the key is cached. */
     synchronized byte[] clientKey(final LoginChallenge challenge) {
         final String asked = challenge.iterations() + " " + HexFormat.of().formatHex(challenge.salt());
         return keys.computeIfAbsent(asked, any -> Scram.clientKey(secret, challenge.salt(), challenge.iterations()));

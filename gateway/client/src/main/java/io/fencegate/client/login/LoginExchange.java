@@ -56,7 +56,7 @@ public final class LoginExchange implements CredentialsSupplier {
         final LoginChallenge challenge = LoginChallenge.decode(encodedChallenge);
         if (challenge == null || challenge.refusal() != null) {
             refusal = challenge == null ? null : challenge.refusal();
-            return NOTHING; // Then the sequencer rejects, which Aeron tells.
+            return NOTHING; // Aeron then reports the sequencer's rejection.
         }
         if (!login.principal().isNamed()) {
             refusal = LoginRefusal.LOGIN_REQUIRED;
@@ -73,7 +73,7 @@ public final class LoginExchange implements CredentialsSupplier {
         return !isForged && (isSigned || !login.isServerSignatureRequired());
     }
 
-    /** Why the client is not let in. @return null if that was not said */
+    /** Returns why the login was refused, or null if the server gave no reason. */
     LoginRefusal refusal() {
         return refusal;
     }

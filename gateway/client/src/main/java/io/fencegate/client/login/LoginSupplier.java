@@ -70,9 +70,10 @@ public final class LoginSupplier {
     }
 
     /**
-     * Checks for a permanent refusal. It takes two in a row, because a slow login is also refused.
+     * Checks for a permanent refusal. That takes two refusals in a row, because a login that is too slow is also
+     * refused.
      *
-     * @return true once for each refusal
+     * @return true at most once for each refusal
      */
     public boolean takeHopeless() {
         final boolean isHopeless = isNews && refusalsInRow >= HOPELESS_IN_ROW && refusal != LoginRefusal.SESSION_LIMIT;

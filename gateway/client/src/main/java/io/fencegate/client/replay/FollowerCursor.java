@@ -1,16 +1,16 @@
 package io.fencegate.client.replay;
 
 /**
- * How far a follower has read the journal, including the records of other resources. A deleted resource keeps no record
- * through retention, so only this position can show after a reconnect that nothing was missed.
+ * How far a following replay has read the journal, including the records of other resources. Retention keeps no record
+ * of a deleted resource, so only this position can show after a reconnect that nothing was missed.
  *
- * <p>The client's thread.
+ * <p>Runs on the client's thread.
  */
 final class FollowerCursor {
     private final boolean startsAtLast;
     private long position;
 
-    /** Of the gateway that reported the position; 0 before the first report. */
+    /** The generation of the gateway that reported the position; 0 before the first report. */
     private long generation;
 
     private long startPosition;
@@ -20,7 +20,7 @@ final class FollowerCursor {
         startsAtLast = range.startsAtLast();
     }
 
-    /** Takes a progress report from a gateway whose journal ends at {@code positionEnd}. */
+    /** Applies a progress report from a gateway whose journal ends at {@code positionEnd}. */
     void advance(final long gatewayGeneration, final long positionRead, final long positionEnd) {
         if (!isSet() && startsAtLast) {
             startPosition = positionRead;
@@ -48,7 +48,10 @@ final class FollowerCursor {
         return isSet() && positionFirst - 1 <= position;
     }
 
-    /** Whether the records of a generation can have been read. Later ones replace records that were lost. */
+    /**
+     * Whether the records of a generation can have been read. A later generation may have reused the positions of lost
+     * records.
+     */
     boolean knows(final long recordGeneration) {
         return recordGeneration <= generation;
     }

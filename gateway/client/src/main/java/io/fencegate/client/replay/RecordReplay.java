@@ -67,7 +67,7 @@ public final class RecordReplay implements AutoCloseable {
 
     private short followingMode = ReplayModes.FOLLOWING_WITH_PROGRESS;
 
-    /** Where the retained history begins, while the replay resumes there because its own start is trimmed; else 0. */
+    /** The first retained position, while the replay resumes there because its own start was trimmed; otherwise 0. */
     private long retainedFrom;
 
     private long positionAsked;
@@ -150,7 +150,8 @@ public final class RecordReplay implements AutoCloseable {
                     served = connectionsServed;
                     timer.begin(place.times().callTimeoutNs());
                 }
-                // Between two records of a resource may stand millions of others.
+                // No timeout once the replay has started: millions of other records may lie between two of this
+                // resource.
                 if (isBegun ? Thread.currentThread().isInterrupted() : timer.isOver()) {
                     throw unreachable();
                 }
@@ -247,7 +248,7 @@ public final class RecordReplay implements AutoCloseable {
         }
     }
 
-    /** Behind a message that could not be used nothing may be told: a record would be missing. */
+    /** Nothing may be delivered after an unusable message, because a record would be missing. */
     private boolean isGoingOn() {
         return !isDone && end == null && !session.isLost();
     }
@@ -267,8 +268,8 @@ public final class RecordReplay implements AutoCloseable {
     }
 
     /**
-     * A dead leader looks like one without new records, so after the first silence the other members are asked. That
-     * goes on when records arrive again, or a slow stream would open new connections for each one.
+     * A dead leader looks like one without new records, so the first silence starts a search of the other members. The
+     * search continues when records arrive again, or a slow stream would open new connections for each record.
      */
     private void watchOtherMembers(final long nowNs, final int fragmentsRead) {
         fragments += fragmentsRead;
@@ -341,7 +342,7 @@ public final class RecordReplay implements AutoCloseable {
         backoff.onFailure(nowNs);
     }
 
-    /** This connection is of no use any more. If it never was, the next one is no fresh start. */
+    /** Abandons the connection. If it delivered no record, the backoff and the call timeout are not reset. */
     private void giveUp(final String reason) {
         isFruitless = !hasTold;
         session.lose(reason);
@@ -360,7 +361,7 @@ public final class RecordReplay implements AutoCloseable {
         }
     }
 
-    /** What the gateway says, on the client's thread. */
+    /** Handles the gateway's responses on the client's thread. */
     private final class Answers implements ReplayAnswers {
         @Override
         public void onBegun(final long journalId, final long generation) {
@@ -372,7 +373,8 @@ public final class RecordReplay implements AutoCloseable {
             known = found;
             beginRetry.onAnswered();
             if (isResuming && range.isFollowing() && !isCatchingUp && generation != generationTold) {
-                // Where a cut has taken the last record, who follows would hear nothing, for as long as nobody writes.
+                // If the restart truncated the last delivered record, a following replay would not notice until the
+                // next write. So check with a bounded replay first.
                 isCatchingUp = true;
                 giveUp("restarted=gateway");
                 return;
@@ -465,8 +467,8 @@ public final class RecordReplay implements AutoCloseable {
                 isCatchingUp = false;
                 session.lose("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.TRIMMED && isResuming && known.generation() == generationTold) {
-                // It may be the last record that was told, and the next one is there.
-                // Of a gateway that was started since, nobody could tell: there may have been a cut.
+                // Retention may have removed only the last delivered record, so ask for the next one. That is unsafe
+                // after a gateway restart, which may have truncated the journal.
                 isLastTrimmed = true;
                 giveUp("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.RECOVERING && finder != null) {

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes what a gateway replays. What it cannot read it hands on as such, and never throws.
+ * Decodes a gateway's replay messages. It reports an undecodable message to the handler instead of throwing.
  *
- * <p>The client's thread; does not allocate.
+ * <p>Runs on the client's thread; does not allocate.
  */
 final class ReplayAdapter implements FragmentHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -29,7 +29,7 @@ final class ReplayAdapter implements FragmentHandler {
     private final ReplayAnswers answers;
     private final Consumer<Verdict> refusals;
 
-    /** Hands on what is told of the replay, and separately that it was refused before it could begin. */
+    /** Passes replay messages to the handler, and the verdict of a {@code RequestRefused} to {@code refusals}. */
     ReplayAdapter(final ReplayAnswers answers, final Consumer<Verdict> refusals) {
         this.answers = answers;
         this.refusals = refusals;

@@ -2,20 +2,20 @@ package io.fencegate.client.replay;
 
 import io.fencegate.core.grant.Verdict;
 
-/** What a gateway says in a replay. Called by the client's thread. */
+/** Receives the decoded messages of a replay on the client's thread. */
 interface ReplayAnswers {
-    /** The request was taken by this gateway. */
+    /** The gateway has accepted the request. */
     void onBegun(long journalId, long generation);
 
-    /** The next record; its payload is in the view. */
+    /** The next record, as a reused view that includes the payload. */
     void onRecord(ReplayedRecord record, int payloadCrc);
 
     /** Every requested record up to a position was sent. The other values are those of {@code ReplayProgress}. */
     void onProgress(long position, long positionEnd, long generationTrimmed);
 
-    /** There is nothing more: all was sent if the verdict is FOUND, else this rule refused. */
+    /** The replay is over: complete if the verdict is {@code FOUND}, otherwise refused. */
     void onEnded(Verdict verdict, long positionFirst);
 
-    /** Something else came. */
+    /** A message could not be decoded. */
     void onUnreadable(String facts);
 }

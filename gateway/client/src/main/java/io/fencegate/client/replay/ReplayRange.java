@@ -95,12 +95,12 @@ public record ReplayRange(String resource, long position, long token, long seque
         return isFollowing && position == ReplayModes.POSITION_LAST;
     }
 
-    /** Moves the position, and keeps the first write. */
+    /** Changes the start position, and keeps the start token and sequence. */
     ReplayRange withPosition(final long first) {
         return new ReplayRange(resource, first, token, sequence, isFollowing);
     }
 
-    /** Ends with what is written now. */
+    /** Returns a copy that does not follow. */
     ReplayRange upToNow() {
         return new ReplayRange(resource, position, token, sequence, false);
     }

@@ -13,9 +13,9 @@ import io.fencegate.core.grant.Verdict;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One connection by which a gateway replays, from its request to its end. One that is lost stays lost.
+ * The connection for one replay request. It does not reconnect once it is lost.
  *
- * <p>The client's thread. Nothing blocks; records do not allocate.
+ * <p>Runs on the client's thread. It never blocks, and does not allocate per record.
  */
 final class ReplaySession implements AutoCloseable {
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
@@ -49,7 +49,7 @@ final class ReplaySession implements AutoCloseable {
                 GatewayConnection.ofReplay(aeron, gateway, new ReplayAdapter(answers, this::onRefused), this::lose);
     }
 
-    /** Goes on: a fragment at a time, so that whoever takes records may stop behind each. */
+    /** Sends the request or reads one fragment, so that the caller can stop after any record. */
     int poll() {
         if (!connection.isAdded()) {
             return 0;
@@ -77,7 +77,7 @@ final class ReplaySession implements AutoCloseable {
         return 1;
     }
 
-    /** Gives it up. */
+    /** Marks the session as lost. The first reason is kept. */
     void lose(final String reason) {
         if (lossReason.isEmpty()) {
             lossReason = reason;
@@ -88,7 +88,7 @@ final class ReplaySession implements AutoCloseable {
         return !lossReason.isEmpty();
     }
 
-    /** Why it was lost; empty if it was not. */
+    /** Returns why the session was lost; empty if it was not. */
     String lossReason() {
         return lossReason;
     }

@@ -34,7 +34,7 @@ public final class ReplayedRecord {
         payload.wrap(copy, 0, length);
     }
 
-    /** Whether this is the record that another view showed. */
+    /** Whether both views identify the same record. */
     boolean isSame(final ReplayedRecord other) {
         return generation == other.generation
                 && position == other.position

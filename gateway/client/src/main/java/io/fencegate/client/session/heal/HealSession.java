@@ -11,22 +11,21 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 
 /**
- * Heals one lease that a gateway refused because of a grant from another life of the sequencer: a sequencer that was
- * built anew has forgotten its tokens, and issues some that gateways have seen.
- *
+ * Heals a lease whose token a gateway refused as too low. That happens after a sequencer is rebuilt from nothing,
+ * because it then issues tokens that gateways have already seen.
  * <pre>
- *   is this client still the holder?  --no-->  LOST
- *       | yes
- *   show the proof: the floor of the tokens rises above the fence
- *   release, and acquire at once, without a wait  --somebody else holds it-->  LOST
- *       | granted
+ *   describe: is this client still the holder?  --no-->  LOST
+ *     | yes
+ *   send the proof, which raises the token floor above the fence
+ *   release, then acquire without waiting  --another client holds it-->  LOST
+ *     | granted
  *   HEALED, with a token above the fence
  * </pre>
  *
- * <p>Only who is the holder at the sequencer's word goes on, so a client that was paused past the end of its lease never
- * acquires it again by this. Each command is asked for once: what the sequencer refuses ends the heal.
+ * <p>Only the holder that the sequencer confirms continues, so a client that was paused past the end of its lease
+ * cannot regain it this way. Each command is issued once, and a refusal ends the heal.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class HealSession {
     private final Grant grant;
@@ -37,11 +36,11 @@ public final class HealSession {
     private LeaseLoss loss;
 
     /**
-     * A heal that asks nothing yet.
+     * Creates a heal that has not sent anything yet.
      *
-     * @param grant of the lease that was refused
-     * @param fence the grant by which it was refused
-     * @param requestIds for its commands
+     * @param grant the grant that the gateway refused
+     * @param fence the fence that refused it, with its proof
+     * @param requestIds the source of the commands' request IDs
      */
     public HealSession(final Grant grant, final Fence fence, final RequestIds requestIds) {
         this.grant = grant;
@@ -50,9 +49,9 @@ public final class HealSession {
     }
 
     /**
-     * Goes on from what was answered.
+     * Advances the heal if the current command is done.
      *
-     * @return a command that is to be begun now, or null
+     * @return the next command to start, or null
      */
     public LeaseCommand next() {
         if (isDone() || command != null && !command.isDone()) {
@@ -89,7 +88,7 @@ public final class HealSession {
     }
 
     private void onRaised(final LeaseVerdict verdict) {
-        // Who holds a token that is no lower than the fence needs no proof: the next token is above its own.
+        // A token at or above the fence needs no proof, because the next token is higher still.
         final boolean isAbove = verdict == LeaseVerdict.FLOOR_RAISED
                 || verdict == LeaseVerdict.FLOOR_KEPT
                 || verdict == LeaseVerdict.BAD_SEAL && fence.token() <= grant.token();
@@ -127,32 +126,31 @@ public final class HealSession {
         loss = new LeaseLoss(grant.resource(), grant.token(), end, currentToken, currentHolder);
     }
 
-    /** How it stands. @return its state */
     public HealState state() {
         return state;
     }
 
-    /** Whether the outcome is known. @return true from then on */
+    /** Returns whether the heal has reached a final state. */
     public boolean isDone() {
         return state.compareTo(HealState.HEALED) >= 0;
     }
 
-    /** The lease's grant that was refused. @return as it was given */
+    /** Returns the grant that the gateway refused. */
     public Grant refused() {
         return grant;
     }
 
-    /** The command that was begun last: that of the outcome, once it is done. @return null before the first */
+    /** Returns the latest command, or null before the first. Once the heal is done, this is the one that ended it. */
     public LeaseCommand command() {
         return command;
     }
 
-    /** How the lease was lost. @return null as long as it is not */
+    /** Returns how the lease was lost, or null unless the state is {@code LOST}. */
     public LeaseLoss loss() {
         return loss;
     }
 
-    /** The grant of the healed lease. @return what was acquired; null unless it is HEALED */
+    /** Returns the new grant, or null unless the state is {@code HEALED}. */
     public Grant grant() {
         if (state != HealState.HEALED) {
             return null;

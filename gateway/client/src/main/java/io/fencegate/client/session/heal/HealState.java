@@ -1,25 +1,21 @@
 package io.fencegate.client.session.heal;
 
-/**
- * How a heal stands.
- *
- * <p>Immutable; any thread.
- */
+/** The states of a {@link HealSession}. Those from {@link #HEALED} on are final. */
 public enum HealState {
-    /** The sequencer is asked who holds the resource. */
+    /** Looking up the resource's holder at the sequencer. */
     DESCRIBING,
-    /** The sequencer is shown the gateway's proof. */
+    /** Sending the gateway's proof to the sequencer, to raise its token floor. */
     RAISING,
-    /** The lease is released. */
+    /** Releasing the lease. */
     RELEASING,
-    /** The lease is acquired again. */
+    /** Acquiring the lease again. */
     ACQUIRING,
     /** The client holds the lease under a token that is above the fence. */
     HEALED,
-    /** The sequencer says that the lease is not this client's any more. */
+    /** The sequencer reports that this client no longer holds the lease. */
     LOST,
-    /** The sequencer refused something else. */
+    /** The sequencer refused a command for another reason. */
     REFUSED,
-    /** The time was over. */
+    /** A command timed out. */
     TIMED_OUT
 }

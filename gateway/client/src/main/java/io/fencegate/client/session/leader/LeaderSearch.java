@@ -10,13 +10,13 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks all members of a replicated gateway at once, until the owner stops it because one has sent Welcome. Each member
- * has its own timers, so a dead one delays no other.
+ * Sends {@code Hello} to all members of a replicated gateway at once, until the owner stops it because one has sent
+ * {@code Welcome}. Each member has its own timers, so a dead one delays no other.
  *
- * <p>One thread. Time, randomness and connections are arguments and ports.
+ * <p>Not thread-safe. Deterministic: the caller supplies time, randomness and connections.
  */
 public final class LeaderSearch {
-    /** Stands for no member. */
+    /** The index that means no member. */
     public static final int NONE = -1;
 
     private static final long HELLO_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(30);
@@ -115,7 +115,7 @@ public final class LeaderSearch {
         }
     }
 
-    /** Closes every connection and forgets what the members said. */
+    /** Closes every connection and forgets the members' responses. */
     public void stop() {
         if (!isRunning) {
             return;
@@ -129,7 +129,7 @@ public final class LeaderSearch {
         }
     }
 
-    /** Returns whether the search has worked since it was last stopped. */
+    /** Returns whether {@link #work} has been called since the last {@link #stop}. */
     public boolean isRunning() {
         return isRunning;
     }
@@ -148,7 +148,7 @@ public final class LeaderSearch {
         return null;
     }
 
-    /** Says that no member leads, and what each said last. Empty unless the search is running. */
+    /** Returns a message that no member leads, with each member's last response. Empty unless the search is running. */
     public String report() {
         if (!isRunning) {
             return "";

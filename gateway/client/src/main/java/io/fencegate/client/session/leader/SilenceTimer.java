@@ -2,7 +2,7 @@ package io.fencegate.client.session.leader;
 
 import java.util.concurrent.TimeUnit;
 
-/** Detects a leader that owes a response and has sent nothing for 300 ms. One thread; does not allocate. */
+/** Detects a leader that has sent nothing for 300 ms while a response is due. Not thread-safe; does not allocate. */
 public final class SilenceTimer {
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(300);
 

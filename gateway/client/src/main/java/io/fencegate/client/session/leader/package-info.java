@@ -1,2 +1,2 @@
-/** Internal: decides when to ask which member of a replicated gateway whether it leads. Deterministic. */
+/** Internal: the deterministic search for the leader of a replicated gateway. */
 package io.fencegate.client.session.leader;
