@@ -17,6 +17,7 @@
 
     <modules>
         <module>codecs</module>
+        <module>gateway/testsupport</module>
         <module>tuning</module>
         <module>gateway/core</module>
         <module>journal</module>
@@ -188,6 +189,12 @@
                 <groupId>io.fencegate</groupId>
                 <artifactId>fencegate-testkit</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.fencegate</groupId>
+                <artifactId>fencegate-testsupport</artifactId>
+                <version>${project.version}</version>
+                <scope>test</scope>
             </dependency>
             <dependency>
                 <groupId>io.fencegate</groupId>

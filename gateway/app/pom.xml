@@ -74,6 +74,11 @@
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -348,6 +353,7 @@
                                         <include>io.fencegate:fencegate-replica</include>
                                         <include>io.fencegate:fencegate-client</include>
                                         <include>io.fencegate:fencegate-tuning</include>
+                                        <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
                             </rules>

@@ -38,6 +38,11 @@
             <groupId>io.aeron</groupId>
             <artifactId>aeron-driver</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -62,6 +67,7 @@
                                     <includes>
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
                                 <bannedDependencies>

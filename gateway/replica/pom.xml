@@ -51,6 +51,11 @@
             <artifactId>fencegate-client</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -78,6 +83,7 @@
                                         <include>io.fencegate:fencegate-storage</include>
                                         <include>io.fencegate:fencegate-cluster</include>
                                         <include>io.fencegate:fencegate-client:*:jar:test</include>
+                                        <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
                             </rules>

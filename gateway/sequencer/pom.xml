@@ -34,6 +34,11 @@
             <groupId>io.aeron</groupId>
             <artifactId>aeron-cluster</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -59,6 +64,7 @@
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-cluster</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
                             </rules>

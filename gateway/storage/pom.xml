@@ -39,6 +39,11 @@
             <artifactId>aeron-driver</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -65,6 +70,7 @@
                                         <include>io.fencegate:fencegate-core</include>
                                         <include>io.fencegate:fencegate-journal</include>
                                         <include>io.fencegate:fencegate-codecs</include>
+                                        <include>io.fencegate:fencegate-testsupport:*:jar:test</include>
                                     </includes>
                                 </bannedDependencies>
                             </rules>

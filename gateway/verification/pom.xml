@@ -135,6 +135,11 @@
             <artifactId>japicmp</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -10,6 +10,7 @@ import io.fencegate.app.process.Role;
 import io.fencegate.app.process.Stage;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,6 +19,7 @@ import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.sequencer.SequencerTimings;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,6 +16,7 @@ import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,5 +1,6 @@
 package io.fencegate.app;
 
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

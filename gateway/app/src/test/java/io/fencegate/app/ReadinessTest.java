@@ -3,13 +3,6 @@ package io.fencegate.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.aeron.ExclusivePublication;
-import io.aeron.Image;
-import io.aeron.cluster.codecs.CloseReason;
-import io.aeron.cluster.service.ClientSession;
-import io.aeron.cluster.service.Cluster;
-import io.aeron.cluster.service.ClusteredService;
-import io.aeron.logbuffer.Header;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.SharedMemory;
@@ -19,13 +12,14 @@ import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.NoOpService;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +66,7 @@ class ReadinessTest {
     }
 
     /** A service that stands still when it is told to. */
-    private static final class SlowService implements ClusteredService {
+    private static final class SlowService extends NoOpService {
         private volatile CountDownLatch way = new CountDownLatch(0);
 
         void standStill() {
@@ -92,35 +86,5 @@ class ReadinessTest {
             }
             return 0;
         }
-
-        @Override
-        public void onStart(final Cluster cluster, final Image snapshotImage) {}
-
-        @Override
-        public void onSessionOpen(final ClientSession session, final long timestamp) {}
-
-        @Override
-        public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason reason) {}
-
-        @Override
-        public void onSessionMessage(
-                final ClientSession session,
-                final long timestamp,
-                final DirectBuffer buffer,
-                final int offset,
-                final int length,
-                final Header header) {}
-
-        @Override
-        public void onTimerEvent(final long correlationId, final long timestamp) {}
-
-        @Override
-        public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {}
-
-        @Override
-        public void onRoleChange(final Cluster.Role newRole) {}
-
-        @Override
-        public void onTerminate(final Cluster cluster) {}
     }
 }

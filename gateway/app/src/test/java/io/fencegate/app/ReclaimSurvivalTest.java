@@ -22,6 +22,7 @@ import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalCheckpoint;
 import io.fencegate.journal.JournalRetention;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

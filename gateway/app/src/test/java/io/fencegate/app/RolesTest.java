@@ -12,6 +12,7 @@ import io.fencegate.app.launch.Gateways;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -2,6 +2,7 @@ package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.testsupport.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

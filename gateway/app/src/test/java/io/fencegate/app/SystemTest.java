@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;

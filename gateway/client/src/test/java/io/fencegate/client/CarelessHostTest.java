@@ -17,6 +17,7 @@ import io.fencegate.client.lease.LeaseKeeper;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

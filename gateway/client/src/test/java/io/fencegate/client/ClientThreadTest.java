@@ -12,6 +12,7 @@ import io.fencegate.client.lease.PendingLease;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

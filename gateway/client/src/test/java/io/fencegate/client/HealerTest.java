@@ -33,6 +33,7 @@ import io.fencegate.codecs.wire.ReleaseDecoder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

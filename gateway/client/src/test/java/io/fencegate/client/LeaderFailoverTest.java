@@ -17,6 +17,7 @@ import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -44,6 +44,7 @@ import io.fencegate.codecs.wire.WatchDecoder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

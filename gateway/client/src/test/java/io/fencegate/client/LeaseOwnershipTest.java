@@ -22,6 +22,7 @@ import io.fencegate.codecs.wire.ReleaseDecoder;
 import io.fencegate.codecs.wire.RenewDecoder;
 import io.fencegate.codecs.wire.RevokeDecoder;
 import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -21,6 +21,7 @@ import io.fencegate.codecs.wakeup.DoorbellAddress;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -18,6 +18,7 @@ import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.replay.ReplayedRecord;
 import io.fencegate.core.grant.Verdict;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

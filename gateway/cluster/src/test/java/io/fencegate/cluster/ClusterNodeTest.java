@@ -21,6 +21,7 @@ import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.config.Threading;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
 import io.fencegate.cluster.maintenance.NodeState;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +201,7 @@ class ClusterNodeTest {
     }
 
     private Stop awaitStop(final int id) {
-        final Stop stop = Await.given(stops::poll, () -> "state=" + nodes[id].state() + " log=" + nodes[id].log());
+        final Stop stop = Await.value(stops::poll, () -> "state=" + nodes[id].state() + " log=" + nodes[id].log());
         assertEquals(id, stop.memberId(), stop::toString);
         return stop;
     }

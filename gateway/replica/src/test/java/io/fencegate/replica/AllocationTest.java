@@ -25,15 +25,14 @@ class AllocationTest {
     void writesAndReadsDoNotAllocate(@TempDir final Path directory) {
         final UnaryOperator<MemberConfig> oneSegment =
                 config -> config.withGateway(GatewayConfig.of("replaced", JournalConfig.of(directory)));
-        try (TestCluster cluster = new TestCluster(directory, oneSegment);
-                FencegateClient client =
-                        FencegateClient.connect(cluster.startAll().client(1))) {
+        try (GatewayTestCluster cluster = GatewayTestCluster.started(directory, oneSegment);
+                FencegateClient client = FencegateClient.connect(cluster.client(1))) {
             final FencedWriter writer = client.open(grant("orders", 1));
             final long[] threads = Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> thread.getName().matches("gw-\\d-service"))
                     .mapToLong(Thread::getId)
                     .toArray();
-            assertEquals(TestCluster.MEMBERS, threads.length);
+            assertEquals(GatewayTestCluster.MEMBERS, threads.length);
 
             // Class loading, compilation and elections allocate in some rounds. A fault would show in all.
             long allocated = -1;

@@ -30,11 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 class FailoverTest {
     private static final int WRITES = 20_000;
 
-    private TestCluster cluster;
+    private GatewayTestCluster cluster;
 
     @BeforeEach
     void startCluster(@TempDir final Path directory) {
-        cluster = new TestCluster(directory, UnaryOperator.identity());
+        cluster = new GatewayTestCluster(directory, UnaryOperator.identity());
         cluster.startAll();
     }
 

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.driver.Configuration;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,23 +32,21 @@ class LostCommitTest {
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
 
-    private TestCluster cluster;
+    private TestNetwork network;
+    private GatewayTestCluster cluster;
 
     @BeforeEach
     void startCluster(@TempDir final Path directory) {
-        System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, LossyEndpoints.class.getName());
-        System.setProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, LossyEndpoints.class.getName());
-        cluster = new TestCluster(directory, UnaryOperator.identity());
+        network = TestNetwork.open();
+        cluster = new GatewayTestCluster(directory, UnaryOperator.identity());
         cluster.startAll();
     }
 
     @AfterEach
     void stopCluster() {
-        System.clearProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
-        System.clearProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
-        LossyEndpoints.unmute();
-        LossyEndpoints.heal();
-        cluster.close();
+        network.unmute();
+        network.heal();
+        CloseHelper.closeAll(cluster, network);
     }
 
     @Test
@@ -61,11 +60,11 @@ class LostCommitTest {
     @Test
     void aMemberThatAppliedTheEntryRestartsWhenItsLogIsTruncated() {
         final int leader = loseACommit(member -> {
-            LossyEndpoints.mute(cluster.aeronDirectory(member));
+            network.mute(cluster.aeronDirectory(member));
             // A retransmission may already be on its way to the follower.
-            LossyEndpoints.keepDropping(LOG_STREAM);
+            network.keepDropping(LOG_STREAM);
         });
-        LossyEndpoints.unmute();
+        network.unmute();
         cluster.awaitNotice("member " + leader + " has applied log entries that the leader lacks");
         cluster.awaitNotice("member " + leader + " truncated its journal");
         assertEquals(List.of("new"), cluster.finish());
@@ -79,13 +78,13 @@ class LostCommitTest {
         try (FencegateClient client = FencegateClient.connect(hasty(2))) {
             final FencedWriter writer = client.open(grant("orders", 2));
             position = cluster.member(leader).position();
-            LossyEndpoints.drop(cluster.aeronDirectory(cluster.follower()), LOG_STREAM);
+            network.drop(cluster.aeronDirectory(cluster.follower()), LOG_STREAM);
             assertThrows(WriteUnansweredException.class, () -> writer.write(payload("new", 8)));
         }
         reportOldLog(oldLeader);
         cluster.await("Aeron's false commit", () -> cluster.member(leader).position() == position + 1);
         cluster.stop(leader);
-        LossyEndpoints.heal();
+        network.heal();
         cluster.leader();
         cluster.start(leader);
 
@@ -101,7 +100,7 @@ class LostCommitTest {
         try (FencegateClient client = FencegateClient.connect(cluster.client(2))) {
             final FencedWriter writer = client.open(grant("orders", 2));
             final long position = cluster.member(leader).position();
-            LossyEndpoints.drop(cluster.aeronDirectory(follower), LOG_STREAM);
+            network.drop(cluster.aeronDirectory(follower), LOG_STREAM);
             final CompletableFuture<Long> write = CompletableFuture.supplyAsync(
                     () -> writer.write(payload("new", 8)).position());
 
@@ -111,7 +110,7 @@ class LostCommitTest {
 
             removeLeader.accept(leader);
             assertEquals(position, cluster.member(follower).position(), "only that leader had the write");
-            LossyEndpoints.heal();
+            network.heal();
             assertEquals(position + 1, write.join(), "the new leader accepts the repeated write");
         }
 
@@ -122,18 +121,18 @@ class LostCommitTest {
         try (FencegateClient client = FencegateClient.connect(hasty(1))) {
             final FencedWriter writer = client.open(grant("orders", 1));
             final int leader = cluster.leader();
-            LossyEndpoints.drop(cluster.aeronDirectory((leader + 1) % 3), LOG_STREAM);
-            LossyEndpoints.drop(cluster.aeronDirectory((leader + 2) % 3), LOG_STREAM);
+            network.drop(cluster.aeronDirectory((leader + 1) % 3), LOG_STREAM);
+            network.drop(cluster.aeronDirectory((leader + 2) % 3), LOG_STREAM);
             assertThrows(WriteUnansweredException.class, () -> writer.write(payload("old", 16 << 10)));
             cluster.stop(leader);
-            LossyEndpoints.heal();
+            network.heal();
             return leader;
         }
     }
 
     /** The member reports the length of its old log, and does not hear that it has to truncate it. */
     private void reportOldLog(final int member) {
-        LossyEndpoints.drop(cluster.aeronDirectory(member), CONSENSUS_STREAM);
+        network.drop(cluster.aeronDirectory(member), CONSENSUS_STREAM);
         cluster.start(member);
     }
 

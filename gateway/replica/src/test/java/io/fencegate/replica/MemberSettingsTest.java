@@ -43,7 +43,7 @@ class MemberSettingsTest {
     @TempDir
     Path directory;
 
-    private TestCluster cluster;
+    private GatewayTestCluster cluster;
     private volatile List<SealKey> keys = List.of(OLD_KEY);
 
     @AfterEach
@@ -86,7 +86,8 @@ class MemberSettingsTest {
             final FencedWriter writer = client.open(grant("orders", 1));
             writeNumbers(writer, 1, writes, 4096);
             cluster.await(
-                    "retention", () -> IntStream.range(0, TestCluster.MEMBERS).allMatch(cluster::isTrimmed));
+                    "retention",
+                    () -> IntStream.range(0, GatewayTestCluster.MEMBERS).allMatch(cluster::isTrimmed));
             final int wiped = cluster.leader();
             cluster.wipe(wiped);
             cluster.start(wiped);
@@ -127,7 +128,7 @@ class MemberSettingsTest {
     }
 
     private void start(final UnaryOperator<MemberConfig> settings) {
-        cluster = new TestCluster(directory, settings);
+        cluster = new GatewayTestCluster(directory, settings);
         cluster.startAll();
     }
 

@@ -40,14 +40,14 @@ class RebuildTest {
     private static final int LENGTH = 4096;
     private static final int FIRST_WRITES = 20;
 
-    private TestCluster cluster;
+    private GatewayTestCluster cluster;
     private FencegateClient client;
     private FencedWriter writer;
     private int written;
 
     @BeforeEach
     void startCluster(@TempDir final Path directory) {
-        cluster = new TestCluster(directory, RebuildTest::withSmallLog);
+        cluster = new GatewayTestCluster(directory, RebuildTest::withSmallLog);
         cluster.startAll();
         client = FencegateClient.connect(cluster.client(1));
         writer = client.open(grant("orders", 1));
@@ -82,13 +82,13 @@ class RebuildTest {
     void membersThatAreAllDamagedKeepTheirFiles() throws IOException {
         cluster.awaitEqualPositions();
         cluster.stopAll();
-        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+        for (int member = 0; member < GatewayTestCluster.MEMBERS; member++) {
             Files.createDirectories(cluster.directory(member).resolve("journal.damaged/earlier"));
             flipBitInFirstPayload(cluster.journal(member), ".cq4");
         }
         startAllAndAwait("keeps its unusable journal unchanged");
         cluster.stopAll();
-        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+        for (int member = 0; member < GatewayTestCluster.MEMBERS; member++) {
             assertTrue(Files.exists(cluster.directory(member).resolve("journal.damaged/earlier")));
             assertEquals(
                     3,
@@ -97,7 +97,7 @@ class RebuildTest {
         }
         startAllAndAwait("keeps its Raft directory unchanged");
         cluster.stopAll();
-        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+        for (int member = 0; member < GatewayTestCluster.MEMBERS; member++) {
             assertFalse(Files.exists(cluster.directory(member).resolve("raft-aside")));
         }
         assertEquals(List.of(), cluster.failures);
@@ -106,7 +106,7 @@ class RebuildTest {
     @Test
     void journalsThatWereAllSetAsideAreTakenBackIfTheyVerify() throws IOException {
         cluster.stopAll();
-        for (int member = 0; member < TestCluster.MEMBERS; member++) {
+        for (int member = 0; member < GatewayTestCluster.MEMBERS; member++) {
             Files.move(cluster.journal(member), cluster.directory(member).resolve("journal.damaged"));
         }
         cluster.startAll();
@@ -198,14 +198,14 @@ class RebuildTest {
     }
 
     private void startAllAndAwait(final String notice) {
-        IntStream.range(0, TestCluster.MEMBERS).forEach(cluster::start);
+        IntStream.range(0, GatewayTestCluster.MEMBERS).forEach(cluster::start);
         cluster.await(
                 "all members to report: " + notice,
                 () -> cluster.notices.stream()
                                 .filter(text -> text.contains(notice))
                                 .distinct()
                                 .count()
-                        == TestCluster.MEMBERS);
+                        == GatewayTestCluster.MEMBERS);
     }
 
     private static void assertDoubt(final Path journal, final String part) {

@@ -26,10 +26,8 @@ class ReclaimFailoverTest {
 
     @Test
     void idleHoldersAndFollowersMoveToTheNewLeader(@TempDir final Path directory) {
-        try (TestCluster cluster = new TestCluster(
-                                directory,
-                                config -> config.withGateway(config.gateway().withFences(THREE_FENCES)))
-                        .startAll();
+        try (GatewayTestCluster cluster = GatewayTestCluster.started(
+                        directory, config -> config.withGateway(config.gateway().withFences(THREE_FENCES)));
                 FencegateClient client = FencegateClient.connect(cluster.client(1));
                 RecordReplay follower = client.replay(ReplayRange.of("deleted").following())) {
             final Grant pinned = grant("pinned", 1);

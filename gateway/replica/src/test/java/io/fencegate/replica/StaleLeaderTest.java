@@ -35,11 +35,11 @@ class StaleLeaderTest {
     private static final int VOTER = 1;
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[128]);
-    private TestCluster cluster;
+    private GatewayTestCluster cluster;
 
     @BeforeEach
     void startCluster(@TempDir final Path directory) {
-        cluster = new TestCluster(directory, UnaryOperator.identity()).startAll();
+        cluster = GatewayTestCluster.started(directory, UnaryOperator.identity());
     }
 
     @AfterEach

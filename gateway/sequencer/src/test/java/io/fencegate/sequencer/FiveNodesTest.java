@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,26 +32,27 @@ class FiveNodesTest {
     @Test
     void twoAreLostThenThreeThenNone() {
         try (TestNetwork network = TestNetwork.open();
-                TestCluster cluster = new TestCluster(5, directory, network);
+                SequencerTestCluster cluster = new SequencerTestCluster(5, directory, network);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             client.tell(ledger);
             final HeldQueue queue = new HeldQueue(client);
 
             final int dead = cluster.awaitLeader();
             final int deaf = cluster.runningBut(dead).get(0);
-            network.isolate(cluster.driver(deaf));
-            network.isolate(cluster.driver(dead));
+            network.isolate(cluster.aeronDirectory(deaf));
+            network.isolate(cluster.aeronDirectory(dead));
             final long lostNs = System.nanoTime();
             cluster.stop(dead);
             final Answer withoutTwo = acquire(client, "without-two");
-            new Failover("five").tell("5 lost=2 leader=killed", TestCluster.TIMINGS, System.nanoTime() - lostNs);
+            new Failover("five")
+                    .tell("5 lost=2 leader=killed", SequencerTestCluster.TIMINGS, System.nanoTime() - lostNs);
             assertEquals("Granted", withoutTwo.kind());
             queue.check();
 
             final int lonely = cluster.awaitLeader(cluster.runningBut(deaf));
             final int third = cluster.runningBut(deaf, lonely).get(0);
             final List<Answer> toldInVain = new ArrayList<>();
-            network.isolate(cluster.driver(third));
+            network.isolate(cluster.aeronDirectory(third));
             client.tell(toldInVain::add);
             final long wantedId = ++request;
             final List<Integer> two = cluster.runningBut(deaf, third);
@@ -75,10 +78,10 @@ class FiveNodesTest {
      * since when nobody led.
      */
     private long askInVain(
-            final TestClient client, final TestCluster cluster, final List<Integer> two, final long wantedId) {
+            final TestClient client, final SequencerTestCluster cluster, final List<Integer> two, final long wantedId) {
         Await.until(() -> {
             client.mutter(client.commands.acquire(DAN, wantedId, TTL_MS, 0, "wanted"));
-            return two.stream().noneMatch(i -> cluster.node(i).isLeader());
+            return two.stream().noneMatch(i -> cluster.member(i).isLeader());
         });
         final long leaderlessNs = System.nanoTime();
         final long id = ++request;
@@ -86,7 +89,7 @@ class FiveNodesTest {
             client.mutter(client.commands.describe(DAN, id, "orders"));
             return System.nanoTime() - leaderlessNs > IN_VAIN_NS;
         });
-        assertTrue(two.stream().noneMatch(i -> cluster.node(i).isLeader()));
+        assertTrue(two.stream().noneMatch(i -> cluster.member(i).isLeader()));
         return leaderlessNs;
     }
 

@@ -8,6 +8,7 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.service.StopListener.StopReason;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;

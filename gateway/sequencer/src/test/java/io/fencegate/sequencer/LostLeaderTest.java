@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.Token;
 import io.fencegate.sequencer.TestClient.Answer;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestNetwork;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,7 @@ class LostLeaderTest {
 
     private final TokenLedger ledger = new TokenLedger();
     private final Failover failover = new Failover("three");
-    private TestCluster cluster;
+    private SequencerTestCluster cluster;
     private TestClient client;
     private HeldQueue queue;
     private long request = 2000;
@@ -32,7 +34,7 @@ class LostLeaderTest {
     @Tag("full")
     void leadersAreCutOffAndDieWithoutAWordAndAFollowerGoesDeaf() {
         try (TestNetwork network = TestNetwork.open();
-                TestCluster three = new TestCluster(3, directory, network);
+                SequencerTestCluster three = new SequencerTestCluster(3, directory, network);
                 TestClient outside = new TestClient(directory.resolve("client"), three.ingressEndpoints())) {
             cluster = three;
             client = outside;
@@ -52,7 +54,7 @@ class LostLeaderTest {
     @Test
     void aLeaderThatEndsInGoodOrderIsReplacedAtOnce() {
         final SequencerTimings patient = new SequencerTimings(50, 20_000, 300, 40_000, 5000, 20);
-        try (TestCluster three = new TestCluster(3, directory, patient);
+        try (SequencerTestCluster three = new SequencerTestCluster(3, directory, patient);
                 TestClient outside = new TestClient(directory.resolve("client"), three.ingressEndpoints())) {
             cluster = three;
             client = outside;
@@ -78,18 +80,18 @@ class LostLeaderTest {
             prisoner.tell(toldToThePrisoner::add);
             final int old = cluster.awaitLeader();
 
-            network.isolate(cluster.driver(old), prisoner.aeronDirectory());
+            network.isolate(cluster.aeronDirectory(old), prisoner.aeronDirectory());
             final long lostNs = System.nanoTime();
             final long askedOld = ++request;
             prisoner.mutter(prisoner.commands.acquire(DAN, askedOld, TTL_MS, 0, "wanted"));
-            failover.tell("3 leader=isolated", TestCluster.TIMINGS, nextGrant(old, lostNs));
+            failover.tell("3 leader=isolated", SequencerTestCluster.TIMINGS, nextGrant(old, lostNs));
             queue.check();
             queue.awaitExpiry();
             release(before);
             final Answer after = acquire(client, "contested");
             Await.until(() -> {
                 prisoner.mutter(prisoner.commands.describe(DAN, 1, "contested"));
-                return !cluster.node(old).isLeader();
+                return !cluster.member(old).isLeader();
             });
             assertEquals(List.of(), toldToThePrisoner);
 
@@ -101,17 +103,17 @@ class LostLeaderTest {
             final int length = prisoner.commands.acquire(DAN, askedOld, TTL_MS, 0, "wanted");
             assertTrue(prisoner.insist(length, askedOld).token() > after.token());
             cluster.awaitAllApplied();
-            assertEquals(0, cluster.node(old).counters().egressFailures());
+            assertEquals(0, cluster.member(old).counters().egressFailures());
         }
     }
 
     /** Nobody hears a farewell of the leader. */
     private void kill(final TestNetwork network) {
         final int dead = cluster.awaitLeader();
-        network.isolate(cluster.driver(dead));
+        network.isolate(cluster.aeronDirectory(dead));
         final long lostNs = System.nanoTime();
         cluster.stop(dead);
-        failover.tell("3 leader=killed", TestCluster.TIMINGS, nextGrant(dead, lostNs));
+        failover.tell("3 leader=killed", SequencerTestCluster.TIMINGS, nextGrant(dead, lostNs));
         queue.check();
 
         network.heal();
@@ -124,8 +126,8 @@ class LostLeaderTest {
     private void deafen(final TestNetwork network) {
         final int leader = cluster.awaitLeader();
         final int deaf = cluster.runningBut(leader).get(0);
-        final long term = cluster.node(leader).leadershipTerm();
-        network.cut(cluster.driver(leader), cluster.driver(deaf));
+        final long term = cluster.member(leader).leadershipTerm();
+        network.disconnect(cluster.aeronDirectory(leader), cluster.aeronDirectory(deaf));
         cluster.awaitElection(deaf);
         acquire(client, "while-one-is-deaf");
         queue.check();
@@ -133,7 +135,7 @@ class LostLeaderTest {
         network.heal();
         cluster.awaitAllApplied();
         assertEquals(leader, cluster.awaitLeader());
-        assertEquals(term, cluster.node(leader).leadershipTerm());
+        assertEquals(term, cluster.member(leader).leadershipTerm());
     }
 
     /** Asks until somebody grants, and notes for how long there was surely no leader. Returns how long it took. */
@@ -142,10 +144,10 @@ class LostLeaderTest {
         final long[] leaderlessNs = {lostNs};
         final long id = ++request;
         final int length = client.commands.acquire(DAN, id, TTL_MS, 0, "next-to-" + id);
-        final Answer granted = Await.given(
+        final Answer granted = Await.value(
                 () -> {
                     final long nowNs = System.nanoTime();
-                    if (others.stream().noneMatch(i -> cluster.node(i).isLeader())) {
+                    if (others.stream().noneMatch(i -> cluster.member(i).isLeader())) {
                         leaderlessNs[0] = nowNs;
                     }
                     return client.tryInsist(length, id);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.TestClient.Answer;
 import io.fencegate.sequencer.service.StopListener;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;

@@ -18,6 +18,8 @@ import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.NoOpService;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.reflect.Field;
@@ -46,7 +48,7 @@ class SequencerNodeTest {
     void aNodeAloneLeadsAndLeavesNothingBehindButItsDirectory() throws IOException {
         final SequencerConfig config = config();
         try (SequencerNode node =
-                SequencerNode.launch(config, new EchoService(), counters, UnaryOperator.identity(), listener)) {
+                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
             Await.until(node::isLeader);
             assertEquals(0, node.errors());
         }
@@ -70,12 +72,12 @@ class SequencerNodeTest {
     void aSecondNodeOnTheSameDirectoryIsRefusedAndDoesNotHurtTheFirst() {
         final SequencerConfig config = config();
         try (SequencerNode node =
-                SequencerNode.launch(config, new EchoService(), counters, UnaryOperator.identity(), listener)) {
+                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
             Await.until(node::isLeader);
 
             assertThrows(
                     SequencerInUseException.class,
-                    () -> SequencerNode.launch(config, new EchoService(), counters, UnaryOperator.identity(), listener)
+                    () -> SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)
                             .close());
 
             assertTrue(node.isLeader());
@@ -94,12 +96,12 @@ class SequencerNodeTest {
                 config.leases(),
                 config.upkeep());
         try (SequencerNode node =
-                SequencerNode.launch(config, new EchoService(), counters, UnaryOperator.identity(), listener)) {
+                SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)) {
             Await.until(node::isLeader);
 
             assertThrows(
                     SequencerInUseException.class,
-                    () -> SequencerNode.launch(thief, new EchoService(), counters, UnaryOperator.identity(), listener)
+                    () -> SequencerNode.launch(thief, new NoOpService(), counters, UnaryOperator.identity(), listener)
                             .close());
 
             assertTrue(node.isLeader());
@@ -114,7 +116,7 @@ class SequencerNodeTest {
 
         assertThrows(
                 IllegalArgumentException.class,
-                () -> SequencerNode.launch(config, new EchoService(), counters, UnaryOperator.identity(), listener)
+                () -> SequencerNode.launch(config, new NoOpService(), counters, UnaryOperator.identity(), listener)
                         .close());
 
         assertEquals("years of work", Files.readString(precious));
@@ -122,7 +124,7 @@ class SequencerNodeTest {
 
     @Test
     void anErrorInTheServiceStopsTheNodeAndIsToldOnce() {
-        final EchoService broken = new EchoService() {
+        final NoOpService broken = new NoOpService() {
             @Override
             public void onSessionMessage(
                     final ClientSession session,
@@ -153,7 +155,7 @@ class SequencerNodeTest {
 
     @Test
     void aNodeThatBreaksWhileItStartsIsTold() {
-        final EchoService broken = new EchoService() {
+        final NoOpService broken = new NoOpService() {
             @Override
             public void onStart(final io.aeron.cluster.service.Cluster cluster, final io.aeron.Image snapshotImage) {
                 throw new IllegalStateException("foreign snapshot");
@@ -171,7 +173,7 @@ class SequencerNodeTest {
     @Test
     void aServiceThatStandsStillIsStuckAndReadyAgainWhenItGoesOn() {
         final CountDownLatch mayGoOn = new CountDownLatch(1);
-        final EchoService slow = new EchoService() {
+        final NoOpService slow = new NoOpService() {
             @Override
             public void onSessionMessage(
                     final ClientSession session,
@@ -254,7 +256,7 @@ class SequencerNodeTest {
     @Test
     void theServiceKeepsClosedImagesLongerThanAPauseThatItSurvives() throws ReflectiveOperationException {
         try (SequencerNode node =
-                SequencerNode.launch(config(), new EchoService(), counters, UnaryOperator.identity(), listener)) {
+                SequencerNode.launch(config(), new NoOpService(), counters, UnaryOperator.identity(), listener)) {
             Await.until(node::isLeader);
             final Field host = SequencerNode.class.getDeclaredField("node");
             host.setAccessible(true);

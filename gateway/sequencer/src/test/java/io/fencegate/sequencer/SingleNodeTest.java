@@ -12,6 +12,7 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.TestClient.Answer;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
+import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,13 +36,13 @@ class SingleNodeTest {
     @TempDir
     private static Path directory;
 
-    private static TestCluster cluster;
+    private static SequencerTestCluster cluster;
     private static TestClient client;
     private static long request = 1000;
 
     @BeforeAll
     static void start() {
-        cluster = new TestCluster(1, directory);
+        cluster = new SequencerTestCluster(1, directory);
         client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
     }
 
@@ -57,7 +58,7 @@ class SingleNodeTest {
 
         assertEquals("Granted", granted.kind());
         final byte[] name = "sealed".getBytes(StandardCharsets.UTF_8);
-        assertTrue(Sealer.of(TestCluster.KEY)
+        assertTrue(Sealer.of(SequencerTestCluster.KEY)
                 .verifies(granted.seal(), granted.token(), ANN, new UnsafeBuffer(name), 0, name.length));
     }
 
@@ -201,14 +202,14 @@ class SingleNodeTest {
         assertEquals(ANN, revoked.holder());
         assertTrue(revoked.token() > ann.token(), revoked::toString);
         final byte[] name = "revoked".getBytes(StandardCharsets.UTF_8);
-        assertTrue(Sealer.of(TestCluster.KEY)
+        assertTrue(Sealer.of(SequencerTestCluster.KEY)
                 .verifies(revoked.seal(), revoked.token(), BOB, new UnsafeBuffer(name), 0, name.length));
         assertEquals(LeaseVerdict.LEASE_LOST, lost.verdict());
     }
 
     @Test
     void aWatcherThatDoesNotListenIsDroppedAndToldSoAndOthersAreServed() {
-        final SequencerCounters counters = cluster.node(0).counters();
+        final SequencerCounters counters = cluster.member(0).counters();
         try (TestClient watcher = new TestClient(directory.resolve("watcher"), cluster.ingressEndpoints())) {
             watcher.call(watcher.commands.watch(BOB, 1, "flood/"), 1);
             final long before = counters.watchesDropped();
@@ -259,12 +260,12 @@ class SingleNodeTest {
                 (long) LeaseLimits.DEFAULT.watchesPerSession(),
                 shown.get("5209/" + LeaseLimit.WATCHES_PER_SESSION.code()));
         assertEquals((long) LeaseLimits.DEFAULT.leases(), shown.get("5209/" + LeaseLimit.LEASES.code()));
-        assertEquals(TestCluster.KEY.fingerprint(), shown.get("5210/0"));
+        assertEquals(SequencerTestCluster.KEY.fingerprint(), shown.get("5210/0"));
     }
 
     @Test
     void garbageIsRefusedAndCountedAndTheNextCommandIsServed() {
-        final long before = cluster.node(0).counters().refusals(LeaseVerdict.MALFORMED);
+        final long before = cluster.member(0).counters().refusals(LeaseVerdict.MALFORMED);
         final Random random = new Random(7);
         for (int i = 0; i < 60; i++) {
             final byte[] garbage = new byte[random.nextInt(i < 50 ? 200 : 4000)];
@@ -276,7 +277,7 @@ class SingleNodeTest {
 
         assertEquals(0, refused.requestId());
         assertEquals("Granted", granted.kind());
-        assertEquals(before + 60, cluster.node(0).counters().refusals(LeaseVerdict.MALFORMED));
+        assertEquals(before + 60, cluster.member(0).counters().refusals(LeaseVerdict.MALFORMED));
     }
 
     private static Answer acquire(final long clientId, final String name, final long ttlMs, final long waitMs) {

@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,7 +29,7 @@ class StrangersTest {
     @Test
     @Tag("full")
     void whoSaysThatItListensSomewhereCostsANodeLittleAndNotForLong() {
-        try (TestCluster cluster = new TestCluster(1, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(1, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
                 Aeron aeron = connected(directory.resolve("client"))) {
             assertEquals(
@@ -65,10 +66,10 @@ class StrangersTest {
     /** Aeron Cluster believes the length of a part that is not there. */
     @Test
     void aRequestThatIsShorterThanItSaysEndsNoNode() {
-        try (TestCluster cluster = new TestCluster(1, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(1, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints());
                 Aeron aeron = connected(directory.resolve("client"));
-                Aeron node = connected(cluster.driver(0))) {
+                Aeron node = connected(cluster.aeronDirectory(0))) {
             final UnsafeBuffer request = new UnsafeBuffer(new byte[128]);
             final SessionConnectRequestEncoder connect = new SessionConnectRequestEncoder()
                     .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
@@ -113,7 +114,7 @@ class StrangersTest {
         return Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.toString()));
     }
 
-    private static ExclusivePublication ingress(final Aeron aeron, final TestCluster cluster) {
+    private static ExclusivePublication ingress(final Aeron aeron, final SequencerTestCluster cluster) {
         return aeron.addExclusivePublication(
                 "aeron:udp?endpoint=" + cluster.ingressEndpoints().substring("0=".length()),
                 AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
@@ -137,7 +138,7 @@ class StrangersTest {
     }
 
     /** Publications of the node, each with a log of its own. */
-    private static Set<String> logs(final TestCluster cluster) {
-        return Set.of(cluster.driver(0).resolve("publications").toFile().list());
+    private static Set<String> logs(final SequencerTestCluster cluster) {
+        return Set.of(cluster.aeronDirectory(0).resolve("publications").toFile().list());
     }
 }

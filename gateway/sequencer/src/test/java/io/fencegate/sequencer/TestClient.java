@@ -22,6 +22,7 @@ import io.fencegate.codecs.wire.WatchDroppedDecoder;
 import io.fencegate.codecs.wire.WatchingDecoder;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ final class TestClient implements AutoCloseable, EgressListener {
 
     private Answer call(final int length, final Predicate<Answer> wanted, final long resendMs) {
         resendNs = System.nanoTime();
-        return Await.given(() -> ask(length, wanted, resendMs), () -> "answers=" + answers);
+        return Await.value(() -> ask(length, wanted, resendMs), () -> "answers=" + answers);
     }
 
     /** One round of insisting. Returns null as long as there is no answer. */
@@ -163,7 +164,7 @@ final class TestClient implements AutoCloseable, EgressListener {
 
     /** Waits for an answer that comes by itself. */
     Answer await(final Predicate<Answer> wanted) {
-        return Await.given(
+        return Await.value(
                 () -> {
                     poll();
                     return take(wanted);

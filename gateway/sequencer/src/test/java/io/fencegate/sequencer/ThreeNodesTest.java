@@ -25,7 +25,7 @@ class ThreeNodesTest {
 
     @Test
     void aLeaseAndItsQueueSurviveTheLeaderAndTokensRise() {
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Held held = hold(client);
 
@@ -41,14 +41,14 @@ class ThreeNodesTest {
 
             cluster.start(dead);
             cluster.awaitAllApplied();
-            assertEquals(0, cluster.node(dead).counters().egressFailures());
+            assertEquals(0, cluster.member(dead).counters().egressFailures());
         }
     }
 
     @Test
     @Tag("full")
     void everythingSurvivesARestartOfTheWholeClusterFromItsLog() {
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Held held = hold(client);
 
@@ -63,7 +63,7 @@ class ThreeNodesTest {
 
     @Test
     void everythingSurvivesARestartOfTheWholeClusterFromASnapshot() {
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Held held = hold(client);
             cluster.snapshot();
@@ -83,7 +83,7 @@ class ThreeNodesTest {
     @Test
     @Tag("full")
     void aWatchGoesOnAcrossTheEndOfItsLeaderAndARestartFromASnapshot() {
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             assertEquals(0, watch(client).revision());
             final Answer ann = acquire(client, ANN, ++request, 0, "orders");

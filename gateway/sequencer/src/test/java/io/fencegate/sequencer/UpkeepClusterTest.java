@@ -11,6 +11,7 @@ import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.counters.SequencerCountersDescriptor;
 import io.fencegate.sequencer.upkeep.Readiness;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,12 +45,12 @@ class UpkeepClusterTest {
     @Test
     @Tag("full")
     void aSnapshotIsTakenByItselfAndARestartUsesIt() {
-        try (TestCluster cluster = new TestCluster(3, directory, upkeep(128 << 10));
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory, upkeep(128 << 10));
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Answer ann = acquire(client, ANN, ++request, "orders");
             fillUntil(cluster, client, () -> all(cluster).allMatch(i -> snapshot(cluster, i) > 0));
             cluster.awaitAllApplied();
-            final long malformed = malformed(cluster.node(0));
+            final long malformed = malformed(cluster.member(0));
 
             cluster.stopAll();
             client.dropSession();
@@ -57,15 +58,15 @@ class UpkeepClusterTest {
 
             final Answer repeat = acquire(client, ANN, ann.requestId(), "orders");
             assertEquals(ann.token(), repeat.token());
-            assertTrue(malformed(cluster.node(0)) < malformed, "replayed everything: refusals=" + malformed);
+            assertTrue(malformed(cluster.member(0)) < malformed, "replayed everything: refusals=" + malformed);
             assertEquals(
-                    0, all(cluster).mapToLong(i -> cluster.node(i).errors()).sum());
+                    0, all(cluster).mapToLong(i -> cluster.member(i).errors()).sum());
         }
     }
 
     @Test
     void theLogIsPurgedOnlyBelowWhatAllHaveAndAWipedNodeCopiesTheRestAndVotes() throws IOException {
-        try (TestCluster cluster = new TestCluster(3, directory, upkeep(SNAPSHOT_LENGTH));
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory, upkeep(SNAPSHOT_LENGTH));
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Answer ann = acquire(client, ANN, ++request, "orders");
             final int follower = (cluster.awaitLeader() + 1) % 3;
@@ -74,21 +75,21 @@ class UpkeepClusterTest {
             fillUntil(
                     cluster,
                     client,
-                    () -> all(cluster).allMatch(i -> cluster.node(i).log().start() > 0));
+                    () -> all(cluster).allMatch(i -> cluster.member(i).log().start() > 0));
 
-            final SequencerNode stopped = cluster.node(follower);
+            final SequencerNode stopped = cluster.member(follower);
             cluster.stop(follower);
             final int leader = cluster.awaitLeader();
             fillUntil(
                     cluster,
                     client,
                     () -> IntStream.of(leader, other)
-                            .allMatch(i -> cluster.node(i).log().snapshotSecond()
+                            .allMatch(i -> cluster.member(i).log().snapshotSecond()
                                     > stopped.log().snapshotNewest() + SNAPSHOT_LENGTH));
             for (final int living : List.of(leader, other)) {
                 assertTrue(
-                        cluster.node(living).log().start() <= stopped.log().snapshotSecond(),
-                        () -> cluster.node(living).log() + " " + stopped.log());
+                        cluster.member(living).log().start() <= stopped.log().snapshotSecond(),
+                        () -> cluster.member(living).log() + " " + stopped.log());
             }
 
             IoUtil.delete(cluster.config(follower).directory().toFile(), false);
@@ -99,7 +100,7 @@ class UpkeepClusterTest {
             cluster.start(follower);
             cluster.awaitReady();
             checkSameState(cluster, leader, follower);
-            assertTrue(cluster.node(follower).log().start() > 0);
+            assertTrue(cluster.member(follower).log().start() > 0);
 
             client.dropSession();
             cluster.stop(cluster.awaitLeader());
@@ -112,7 +113,7 @@ class UpkeepClusterTest {
     @Test
     @Tag("full")
     void aNodeWithoutALogElectsNobody() {
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final Answer ann = acquire(client, ANN, ++request, "orders");
             cluster.awaitReady();
@@ -122,12 +123,12 @@ class UpkeepClusterTest {
             IoUtil.delete(cluster.config(1).directory().toFile(), false);
 
             cluster.start(1);
-            Await.until(() -> cluster.node(1).readiness() == Readiness.SEEDING
-                    && !cluster.node(2).isLeader());
+            Await.until(() -> cluster.member(1).readiness() == Readiness.SEEDING
+                    && !cluster.member(2).isLeader());
             final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(1500);
             Await.until(() -> {
-                assertTrue(IntStream.of(1, 2).noneMatch(i -> cluster.node(i).isLeader()));
-                assertEquals(Readiness.SEEDING, cluster.node(1).readiness());
+                assertTrue(IntStream.of(1, 2).noneMatch(i -> cluster.member(i).isLeader()));
+                assertEquals(Readiness.SEEDING, cluster.member(1).readiness());
                 return System.nanoTime() - endNs > 0;
             });
 
@@ -142,7 +143,7 @@ class UpkeepClusterTest {
     @Test
     @Tag("full")
     void everyNodeIsRestartedInTurnAndNoLeaseIsLost() {
-        try (TestCluster cluster = new TestCluster(3, directory);
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory);
                 TestClient client = new TestClient(directory.resolve("client"), cluster.ingressEndpoints())) {
             final long startNs = System.nanoTime();
             final Answer ann = acquire(client, ANN, ++request, "orders");
@@ -171,12 +172,12 @@ class UpkeepClusterTest {
     @Test
     void aDirectoryOfAnotherClusterOrMemberIsRefused() throws IOException {
         final Path foreign = directory.resolve("foreign");
-        try (TestCluster another = new TestCluster(3, directory.resolve("another"))) {
+        try (SequencerTestCluster another = new SequencerTestCluster(3, directory.resolve("another"))) {
             another.awaitReady();
             another.stop(2);
             copy(another.config(2).directory(), foreign);
         }
-        try (TestCluster cluster = new TestCluster(3, directory)) {
+        try (SequencerTestCluster cluster = new SequencerTestCluster(3, directory)) {
             cluster.awaitReady();
             cluster.stop(2);
             final SequencerConfig config = cluster.config(2);
@@ -213,10 +214,10 @@ class UpkeepClusterTest {
         }
     }
 
-    private static void checkSameState(final TestCluster cluster, final int one, final int other) {
+    private static void checkSameState(final SequencerTestCluster cluster, final int one, final int other) {
         cluster.awaitAllApplied();
-        final SequencerCounters expected = cluster.node(one).counters();
-        final SequencerCounters actual = cluster.node(other).counters();
+        final SequencerCounters expected = cluster.member(one).counters();
+        final SequencerCounters actual = cluster.member(other).counters();
         Await.until(() -> expected.leases() == actual.leases()
                 && expected.leaseEvents() == actual.leaseEvents()
                 && expected.clients() == actual.clients());
@@ -236,7 +237,7 @@ class UpkeepClusterTest {
     }
 
     /** A copy of a node's directory, made while it does not run. */
-    private Path backUp(final TestCluster cluster, final int node) throws IOException {
+    private Path backUp(final SequencerTestCluster cluster, final int node) throws IOException {
         cluster.awaitReady();
         cluster.stop(node);
         final Path to = directory.resolve("early");
@@ -259,7 +260,8 @@ class UpkeepClusterTest {
         }
     }
 
-    private static void fillUntil(final TestCluster cluster, final TestClient client, final BooleanSupplier condition) {
+    private static void fillUntil(
+            final SequencerTestCluster cluster, final TestClient client, final BooleanSupplier condition) {
         Await.until(() -> {
             for (int i = 0; i < 50; i++) {
                 client.send(client.bytes(GARBAGE));
@@ -269,12 +271,12 @@ class UpkeepClusterTest {
         cluster.awaitAllApplied();
     }
 
-    private static IntStream all(final TestCluster cluster) {
-        return IntStream.range(0, 3).filter(i -> cluster.node(i) != null);
+    private static IntStream all(final SequencerTestCluster cluster) {
+        return IntStream.range(0, 3).filter(i -> cluster.member(i) != null);
     }
 
-    private static long snapshot(final TestCluster cluster, final int node) {
-        return cluster.node(node).log().snapshotNewest();
+    private static long snapshot(final SequencerTestCluster cluster, final int node) {
+        return cluster.member(node).log().snapshotNewest();
     }
 
     private static long malformed(final SequencerNode node) {

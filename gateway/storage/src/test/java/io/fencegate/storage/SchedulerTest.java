@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.storage.wire.WireFixture;
+import io.fencegate.testsupport.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,7 +38,7 @@ class SchedulerTest {
     @Test
     void whereCoresAreSharedAnAgentWithoutWorkHasNoDutyCycleUntilThereIsSome() {
         start(SchedulerMode.SHARED, EVER_NS);
-        WireFixture.await("it sleeps", syncs::isAsleep);
+        Await.until("it sleeps", syncs::isAsleep);
         final int cycles = syncs.cycles.get();
 
         line.awaitCycles(2 * Sleeper.LOOKS_MAX);
@@ -54,7 +55,7 @@ class SchedulerTest {
         running.add(scheduler.runOnDemand(
                 drowsy, () -> drowsy.pending.getAndAdd(late.getAndSet(0)) > 0, NoOpIdleStrategy.INSTANCE));
 
-        WireFixture.await("it is done", () -> drowsy.done.get() == 1);
+        Await.until("it is done", () -> drowsy.done.get() == 1);
     }
 
     @Test
@@ -84,7 +85,7 @@ class SchedulerTest {
         running.add(disk::release);
         runOnDemand(stuck);
         stuck.pending.incrementAndGet();
-        WireFixture.await("it waits", disk::hasQueuedThreads);
+        Await.until("it waits", disk::hasQueuedThreads);
 
         line.doOne();
         syncs.doOne();
@@ -145,12 +146,12 @@ class SchedulerTest {
         void doOne() {
             final int before = done.get();
             pending.incrementAndGet();
-            WireFixture.await("the work of " + name, () -> done.get() > before);
+            Await.until("the work of " + name, () -> done.get() > before);
         }
 
         void awaitCycles(final int count) {
             final int before = cycles.get();
-            WireFixture.await("duty cycles of " + name, () -> cycles.get() - before >= count);
+            Await.until("duty cycles of " + name, () -> cycles.get() - before >= count);
         }
 
         @Override

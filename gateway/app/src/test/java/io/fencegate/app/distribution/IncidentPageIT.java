@@ -3,6 +3,7 @@ package io.fencegate.app.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.testsupport.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.testsupport.Shell;
 import io.fencegate.tuning.cpu.CpuList;
 import java.io.IOException;
 import java.nio.file.Files;

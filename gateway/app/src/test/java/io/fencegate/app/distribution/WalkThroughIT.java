@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.testsupport.Shell;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.nio.file.Files;

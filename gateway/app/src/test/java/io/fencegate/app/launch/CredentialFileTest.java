@@ -3,7 +3,6 @@ package io.fencegate.app.launch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.Await;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.login.CredentialBook;
@@ -87,7 +86,7 @@ class CredentialFileTest {
 
     private String saidBy(final CredentialFile file) {
         file.look();
-        Await.allIsSaid();
+        AsideOutput.awaitPrinted();
         return said.toString(StandardCharsets.UTF_8);
     }
 

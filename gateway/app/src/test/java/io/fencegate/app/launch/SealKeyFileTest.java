@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.Await;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
@@ -156,7 +155,7 @@ class SealKeyFileTest {
         told.read();
         told.read();
 
-        Await.allIsSaid();
+        AsideOutput.awaitPrinted();
         final List<String> lines = err.toString(StandardCharsets.UTF_8).lines().toList();
         assertEquals(2, lines.size(), lines::toString);
         assertTrue(lines.get(0).contains("keeps the current ones: no such key file"), lines.get(0));

@@ -29,7 +29,7 @@ class GuidePagesTest {
                         "/mnt/shared/store",
                         Files.createDirectory(directory.resolve("shared")).toString());
         final List<Page.Step> steps = new Page(text).steps();
-        try (Shell shell = new Shell(directory)) {
+        try (PageInterpreter shell = new PageInterpreter(directory)) {
             for (final Page.Step step : steps) {
                 final List<String> printed = Prints.lasting(shell.run(step.command()));
                 final boolean isRefusal = step.printed().stream().anyMatch(line -> line.startsWith("fencegate: "));

@@ -3,8 +3,8 @@ package io.fencegate.app.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.Await;
 import io.fencegate.app.session.Page.Step;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +23,7 @@ class ReplicationPageTest {
 
     @Test
     void aSingleGatewayBecomesThreeMembers() throws Exception {
-        try (Shell shell = new Shell(directory)) {
+        try (PageInterpreter shell = new PageInterpreter(directory)) {
             for (final Step step : new Page(Files.readString(PAGE)).steps()) {
                 if (step.command().startsWith("fencegate journal import")) {
                     assertEquals(0, shell.interrupt("fencegate up --nodes 1"));

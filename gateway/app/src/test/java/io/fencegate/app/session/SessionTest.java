@@ -27,7 +27,7 @@ class SessionTest {
     void thePageShowsWhatHappens() throws Exception {
         final Page page = new Page(Files.readString(PAGE));
         final List<Step> now = new ArrayList<>();
-        try (Shell shell = new Shell(directory)) {
+        try (PageInterpreter shell = new PageInterpreter(directory)) {
             for (final Step step : page.steps()) {
                 final String first =
                         step.printed().isEmpty() ? "" : step.printed().get(0);

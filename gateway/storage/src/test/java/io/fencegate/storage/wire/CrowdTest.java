@@ -10,6 +10,7 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -72,7 +73,7 @@ class CrowdTest {
         final MutableInteger rounds = new MutableInteger();
         writeUntil(() -> {
             try (Crowd one = new Crowd(fixture, isUdp ? 0 : 1, isUdp ? 1 : 0)) {
-                WireFixture.await("a welcome", () -> one.welcomed() == 1);
+                Await.until("a welcome", () -> one.welcomed() == 1);
             }
             return ++rounds.value == ROUNDS;
         });

@@ -13,6 +13,7 @@ import io.aeron.driver.ThreadingMode;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ class DepartureTest {
         standsStill.set(true);
         fixture.aeron.addExclusivePublication("aeron:ipc?term-length=64k", 2001).close();
         final Path logs = directory.resolve("driver").resolve("publications");
-        WireFixture.await("the driver removes its log", () -> logs.toFile().list().length == 0);
+        Await.until("the driver removes its log", () -> logs.toFile().list().length == 0);
         standsStill.set(false);
         fixture.welcomed(ALICE).close();
     }
@@ -109,11 +110,10 @@ class DepartureTest {
                 deaf.sendRead("orders");
             }
             deaf.sendGoodbye();
-            WireFixture.await(
-                    "the session's end", () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 0);
+            Await.until("the session's end", () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 0);
             leaveUnread(deaf);
         }
-        WireFixture.await("the logs' end", () -> answersLogs() == 0);
+        Await.until("the logs' end", () -> answersLogs() == 0);
     }
 
     /** It needs longer for all of them than a client may take nothing. */
@@ -133,8 +133,8 @@ class DepartureTest {
             slow.sendGoodbye();
             for (int read = 0; read < reads; read++) {
                 final long beginNs = System.nanoTime();
-                WireFixture.await("a while", () -> System.nanoTime() - beginNs > answerTimeoutNs / (reads - 1));
-                WireFixture.await("an answer", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) == 1);
+                Await.until("a while", () -> System.nanoTime() - beginNs > answerTimeoutNs / (reads - 1));
+                Await.until("an answer", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) == 1);
             }
         }
     }
@@ -147,10 +147,10 @@ class DepartureTest {
             final WireClient deaf = fixture.client(ALICE);
             deaf.sendHello(1);
             deaf.sendHello(1);
-            WireFixture.await("being sent away", () -> !deaf.requests.isConnected());
+            Await.until("being sent away", () -> !deaf.requests.isConnected());
             leaveUnread(deaf);
         }
-        WireFixture.await("the logs' end", () -> answersLogs() == 0);
+        Await.until("the logs' end", () -> answersLogs() == 0);
     }
 
     private void leaveUnread(final WireClient client) {
@@ -195,8 +195,8 @@ class DepartureTest {
         fixture.limits = new SessionLimits(2, 8, 60_000_000_000L, 60_000_000_000L, 2);
         fixture.launch();
         try (WireClient stranger = longWinded(fixture, "32m")) {
-            WireFixture.await("coming", stranger.requests::isConnected);
-            WireFixture.await("being turned away", () -> !stranger.requests.isConnected());
+            Await.until("coming", stranger.requests::isConnected);
+            Await.until("being turned away", () -> !stranger.requests.isConnected());
             assertEquals(0, fixture.gateway.counters().get(GatewayCounter.SESSIONS));
         }
     }

@@ -1,22 +1,19 @@
 package io.fencegate.storage.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
 import io.fencegate.storage.GatewayErrors;
 import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +26,6 @@ class KeysTest {
     private static final SealKey TWO = SealKey.parse("101112131415161718191a1b1c1d1e1f");
     private static final SealKey THREE = SealKey.parse("202122232425262728292a2b2c2d2e2f");
     private static final UnsafeBuffer NAME = new UnsafeBuffer("orders".getBytes(StandardCharsets.UTF_8));
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir
     private Path directory;
@@ -59,12 +55,12 @@ class KeysTest {
             assertEquals("OpenRefused BAD_SEAL", open(alice, TWO));
 
             file = List.of(ONE, TWO, THREE);
-            await(() -> open(alice, TWO).equals("Opened OPENED"));
+            Await.until(() -> open(alice, TWO).equals("Opened OPENED"));
             assertEquals("Opened OPENED", open(alice, ONE));
             assertEquals("Opened OPENED", open(alice, THREE));
 
             file = List.of(TWO);
-            await(() -> open(alice, ONE).equals("OpenRefused BAD_SEAL"));
+            Await.until(() -> open(alice, ONE).equals("OpenRefused BAD_SEAL"));
             assertEquals("OpenRefused BAD_SEAL", open(alice, THREE));
             assertEquals("Opened OPENED", open(alice, TWO));
             assertEquals(
@@ -78,7 +74,7 @@ class KeysTest {
     void theOldestKeyOfTheFileProves() {
         file = List.of(ONE, TWO);
         try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
-            await(() -> open(alice, TWO).equals("Opened OPENED"));
+            Await.until(() -> open(alice, TWO).equals("Opened OPENED"));
             final long token = Token.of(1, serial);
 
             alice.sendOpen("orders", token - 1, Sealer.of(TWO).seal(token - 1, WireFixture.ALICE, NAME, 0, 6));
@@ -94,7 +90,7 @@ class KeysTest {
         try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
             failure = "others may read it";
             file = List.of(TWO);
-            await(() -> fixture.gateway.counters().get(GatewayCounter.KEY_FAILURES) > 1);
+            Await.until(() -> fixture.gateway.counters().get(GatewayCounter.KEY_FAILURES) > 1);
             assertEquals("OpenRefused BAD_SEAL", open(alice, TWO));
             assertEquals("Opened OPENED", open(alice, ONE));
             final List<String> errors = new ArrayList<>();
@@ -105,7 +101,7 @@ class KeysTest {
             assertEquals(List.of("java.lang.IllegalStateException: others may read it"), errors, "told once");
 
             failure = null;
-            await(() -> open(alice, TWO).equals("Opened OPENED"));
+            Await.until(() -> open(alice, TWO).equals("Opened OPENED"));
         }
     }
 
@@ -114,7 +110,7 @@ class KeysTest {
         try (WireClient alice = fixture.welcomed(WireFixture.ALICE)) {
             file = List.of();
             final int before = reads.get();
-            await(() -> reads.get() > before && fixture.gateway.counters().get(GatewayCounter.KEY_FAILURES) > 0);
+            Await.until(() -> reads.get() > before && fixture.gateway.counters().get(GatewayCounter.KEY_FAILURES) > 0);
             assertEquals("OpenRefused BAD_SEAL", open(alice, TWO));
             assertEquals("Opened OPENED", open(alice, ONE));
         }
@@ -133,14 +129,5 @@ class KeysTest {
         final long token = Token.of(1, ++serial);
         client.sendOpen("orders", token, Sealer.of(key).seal(token, WireFixture.ALICE, NAME, 0, 6));
         return client.reply().brief();
-    }
-
-    private static void await(final BooleanSupplier condition) {
-        final SleepingMillisIdleStrategy idle = new SleepingMillisIdleStrategy(10);
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "not in time");
-            idle.idle();
-        }
     }
 }

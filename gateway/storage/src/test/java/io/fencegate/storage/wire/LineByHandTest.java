@@ -34,6 +34,7 @@ import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplaySource;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -147,7 +148,7 @@ class LineByHandTest {
             for (int i = 0; i < 16; i++) {
                 silent.add(fixture.ipc(i));
             }
-            WireFixture.await("all are there", () -> {
+            Await.until("all are there", () -> {
                 turn();
                 return counters.get(GatewayCounter.SESSIONS) == 17;
             });
@@ -473,7 +474,7 @@ class LineByHandTest {
     @Test
     void whoAsksForAReplayWhileTheJournalIsReadIsRefusedHoweverLongThatTook() {
         try (WireClient reader = fixture.replaying(false)) {
-            WireFixture.await("the connection", () -> {
+            Await.until("the connection", () -> {
                 turn();
                 return reader.requests.isConnected();
             });
@@ -567,7 +568,7 @@ class LineByHandTest {
 
     private Reply reply(final WireClient client) {
         final Reply[] reply = new Reply[1];
-        WireFixture.await("an answer", () -> {
+        Await.until("an answer", () -> {
             turn();
             reply[0] = client.tryReply();
             return reply[0] != null;

@@ -14,6 +14,7 @@ import io.fencegate.storage.admission.Logins;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +133,7 @@ class LoginByHandTest {
     }
 
     private void turnUntil(final BooleanSupplier condition) {
-        WireFixture.await("it comes to that", () -> {
+        Await.until("it comes to that", () -> {
             admission.doWork();
             return condition.getAsBoolean();
         });

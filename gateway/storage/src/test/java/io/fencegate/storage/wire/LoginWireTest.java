@@ -10,6 +10,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.core.login.Credentials;
 import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -75,7 +76,7 @@ class LoginWireTest {
         for (final String[] stranger : strangers) {
             try (WireClient eve = fixture.ipc(ALICE)) {
                 assertEquals("RequestRefused WRONG_CREDENTIALS", WireLogin.of(eve, stranger[0], stranger[1]));
-                WireFixture.await("its answers end", () -> !eve.answers.isConnected());
+                Await.until("its answers end", () -> !eve.answers.isConnected());
             }
         }
         try (WireClient deaf = fixture.ipc(ALICE)) {
@@ -83,7 +84,7 @@ class LoginWireTest {
                     "RequestRefused LOGIN_REQUIRED", deaf.open("orders", T1).brief());
             deaf.sendBytes(new byte[100_000]);
             assertEquals("RequestRefused LOGIN_REQUIRED", deaf.reply().brief());
-            WireFixture.await("its answers end", () -> !deaf.answers.isConnected());
+            Await.until("its answers end", () -> !deaf.answers.isConnected());
         }
         assertEquals(2, fixture.gateway.counters().answers(Verdict.WRONG_CREDENTIALS));
         assertEquals(2, fixture.gateway.counters().answers(Verdict.LOGIN_REQUIRED));
@@ -132,7 +133,7 @@ class LoginWireTest {
             WireLogin.of(bob, "bob", "bob");
             assertEquals("Welcome ACCEPTED", bob.hello().brief());
             changing.next = WireLogin.BOOK.without(new Principal("bob"));
-            WireFixture.await("a look", () -> changing.book() == changing.next);
+            Await.until("a look", () -> changing.book() == changing.next);
 
             assertEquals("Opened OPENED", bob.open("orders/1", T1).brief());
         }

@@ -13,6 +13,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -118,9 +119,9 @@ class PipelineTest {
             alice.sendBytes(new byte[] {1, 2, 3});
             assertEquals("RequestRefused MALFORMED", alice.reply().brief());
             alice.sendGoodbye();
-            WireFixture.await("the goodbye", () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 1);
+            Await.until("the goodbye", () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 1);
         }
-        WireFixture.await(
+        Await.until(
                 "a client that is gone is noticed",
                 () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 0);
     }

@@ -18,6 +18,7 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -222,7 +223,7 @@ class ReplayTest {
             }
             try (WireClient deaf = fixture.replaying(isUdp)) {
                 deaf.sendReplay("orders", 0, 0, 0, true);
-                WireFixture.await("it is served", () -> replays() == 1);
+                Await.until("it is served", () -> replays() == 1);
                 // More than fits its log: it stands still, the others go on.
                 assertEquals(1_001, replay("orders", 0, 0, 0).size());
                 long sequence = 1_000;
@@ -233,7 +234,7 @@ class ReplayTest {
                             alice.write(0, T1, sequence, "on time").brief());
                 }
                 assertTrue(sequence > 1_000);
-                WireFixture.await("its publication ends", () -> !deaf.requests.isConnected());
+                Await.until("its publication ends", () -> !deaf.requests.isConnected());
             }
         }
     }
@@ -252,10 +253,9 @@ class ReplayTest {
                 slow.sendReplay("orders", 0, 0, 0, false);
                 final long beganNs = System.nanoTime();
                 for (int i = 1; i <= 20; i++) {
-                    WireFixture.await(
-                            "a record", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) > 0);
+                    Await.until("a record", () -> slow.answers.poll((buffer, offset, length, header) -> {}, 1) > 0);
                     final long restNs = beganNs + i * IMPATIENT.answerTimeoutNs() / 10;
-                    WireFixture.await("a while", () -> System.nanoTime() - restNs > 0);
+                    Await.until("a while", () -> System.nanoTime() - restNs > 0);
                 }
                 Reply reply = slow.reply();
                 while ("ReplayedRecord".equals(reply.name)) {
@@ -309,7 +309,7 @@ class ReplayTest {
             reader.sendReplay("orders", 0, 0, 0, true);
             assertEquals("ReplayEnded MALFORMED", reader.reply().brief(), "a second request");
         }
-        WireFixture.await("all are gone", () -> replays() == 0);
+        Await.until("all are gone", () -> replays() == 0);
         assertEquals(
                 5 + 4 + 7 + 2 + 1, fixture.gateway.counters().get(GatewayCounter.REPLAYS_REFUSED, Verdict.MALFORMED));
     }
@@ -345,7 +345,7 @@ class ReplayTest {
             }
             // They vanish without a word.
             CloseHelper.closeAll(flood);
-            WireFixture.await("all are gone", () -> replays() == 0);
+            Await.until("all are gone", () -> replays() == 0);
             assertEquals(List.of("one", "two", "FOUND"), replay("orders", 0, 0, 0));
             assertEquals("LastRecord", fixture.welcomed(BOB).read("orders").name);
         }
@@ -385,7 +385,7 @@ class ReplayTest {
             for (int i = 0; i < 20; i++) {
                 assertEquals(List.of("one", "FOUND"), replay("orders", 0, 0, 0));
             }
-            WireFixture.await("all are gone", () -> replays() == 0);
+            Await.until("all are gone", () -> replays() == 0);
             final long taken = memoryOutsideTheHeap() - before;
             assertTrue(taken < 200_000, () -> "bytes kept by 20 replays: " + taken);
         }
@@ -402,7 +402,7 @@ class ReplayTest {
     private long garbageOf(final int sequence, final int records) {
         final long before = threads.getThreadAllocatedBytes(replayThread());
         assertEquals(records + 1, replay("orders", 0, T1, sequence).size());
-        WireFixture.await("it is gone", () -> replays() == 0);
+        Await.until("it is gone", () -> replays() == 0);
         return threads.getThreadAllocatedBytes(replayThread()) - before;
     }
 

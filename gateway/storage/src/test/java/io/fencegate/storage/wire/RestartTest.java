@@ -26,6 +26,7 @@ import io.fencegate.storage.Gateway;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.recovery.FenceLimitsException;
 import io.fencegate.storage.recovery.SealKeyMissingException;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ class RestartTest {
             alice.open("orders", T1);
             fixture.closeGateway();
             fixture.launch();
-            WireFixture.await("it is sent away", () -> !alice.requests.isConnected() && !alice.answers.isConnected());
+            Await.until("it is sent away", () -> !alice.requests.isConnected() && !alice.answers.isConnected());
         }
         try (WireClient alice = fixture.welcomed(ALICE)) {
             assertEquals("Opened", alice.open("orders", T1).name);
@@ -139,9 +140,9 @@ class RestartTest {
                 Subscription before = fixture.aeron.addSubscription("aeron:ipc", 2001)) {
             // As if a gateway had been killed: it read some of the client's messages, and is still connected.
             alice.sendHello(1);
-            WireFixture.await("it was read", () -> before.poll((b, offset, length, h) -> {}, 1) == 1);
+            Await.until("it was read", () -> before.poll((b, offset, length, h) -> {}, 1) == 1);
             fixture.launch();
-            WireFixture.await("it is sent away", () -> {
+            Await.until("it is sent away", () -> {
                 alice.trySend(8 + HelloEncoder.BLOCK_LENGTH);
                 before.poll((b, offset, length, h) -> {}, 10);
                 return !alice.requests.isConnected();
@@ -158,7 +159,7 @@ class RestartTest {
                 final WireClient left = fixture.ipc(ALICE + i);
                 clients.add(left);
                 left.sendHello(1);
-                WireFixture.await("it was read", () -> before.poll((b, offset, length, h) -> {}, 1) == 1);
+                Await.until("it was read", () -> before.poll((b, offset, length, h) -> {}, 1) == 1);
                 clients.add(fixture.ipc(BOB + i));
             }
             fixture.launch();
@@ -179,8 +180,7 @@ class RestartTest {
                 assertEquals(
                         "WriteRefused NOT_OWNER", again.write(0, T1, 1, "x").brief());
                 alice.sendGoodbye();
-                WireFixture.await(
-                        "the goodbye", () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 1);
+                Await.until("the goodbye", () -> fixture.gateway.counters().get(GatewayCounter.SESSIONS) == 1);
             }
             assertEquals("WriteRefused NOT_OPEN", again.write(0, T1, 1, "x").brief());
         }

@@ -11,6 +11,7 @@ import io.fencegate.storage.durability.SegmentAgent;
 import io.fencegate.storage.durability.SyncAgent;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.replay.ReplayAgent;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ class SleepTest {
 
                 awaitSleep();
                 final long position = alice.write(0, T1, 1, "first").get("position");
-                WireFixture.await(
+                Await.until(
                         "the position is counted",
                         () -> fixture.gateway.counters().get(GatewayCounter.JOURNAL_POSITION) == position);
 
@@ -90,7 +91,7 @@ class SleepTest {
     }
 
     private void awaitSleep() {
-        WireFixture.await(
+        Await.until(
                 "all sleep",
                 () -> threads.stream()
                         .filter(thread -> ON_DEMAND.contains(thread.getName()))

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.fencegate.storage.Threading;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,15 +34,15 @@ class StalledEventLoopTest {
             isStalled.set(true);
             try {
                 client.requests.close();
-                WireFixture.await("the driver deletes the log", () -> !Files.exists(log));
+                Await.until("the driver deletes the log", () -> !Files.exists(log));
                 final long closedNs = System.nanoTime();
-                WireFixture.await("Aeron's delay passes", () -> System.nanoTime() - closedNs > STALL_NS);
+                Await.until("Aeron's delay passes", () -> System.nanoTime() - closedNs > STALL_NS);
 
                 assertTrue(isMapped(log), "unmapped while the event loop was stalled");
             } finally {
                 isStalled.set(false);
             }
-            WireFixture.await("the log is unmapped", () -> !isMapped(log));
+            Await.until("the log is unmapped", () -> !isMapped(log));
         }
     }
 

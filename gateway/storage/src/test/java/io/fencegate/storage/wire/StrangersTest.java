@@ -22,6 +22,7 @@ import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -358,7 +359,7 @@ class StrangersTest {
             }
             assertTrue(blockedAt > 0, "the deaf client was pushed back");
             assertTrue(sequence > blockedAt, "the other went on writing: " + sequence);
-            WireFixture.await("its publication ends", () -> !deaf.requests.isConnected());
+            Await.until("its publication ends", () -> !deaf.requests.isConnected());
         }
     }
 
@@ -406,7 +407,7 @@ class StrangersTest {
     /** A frame by hand: a publication of Aeron's sends all parts of a message, or none. */
     private static void part(final WireClient client, final byte flags) {
         final BufferClaim claim = new BufferClaim();
-        WireFixture.await("room", () -> client.requests.tryClaim(100, claim) > 0);
+        Await.until("room", () -> client.requests.tryClaim(100, claim) > 0);
         claim.flags(flags);
         claim.commit();
     }
@@ -425,7 +426,7 @@ class StrangersTest {
                 refusedAt = mute.offer(hello, 0, 28);
             }
             assertEquals("Opened", alice.open("orders", T1).name);
-            WireFixture.await("it is sent away", () -> !mute.isConnected() && !udp.isConnected());
+            Await.until("it is sent away", () -> !mute.isConnected() && !udp.isConnected());
             assertEquals(0, fixture.gateway.counters().answers(Verdict.MALFORMED));
         }
     }
@@ -435,8 +436,8 @@ class StrangersTest {
         fixture.limits = IMPATIENT;
         fixture.launch();
         try (WireClient silent = fixture.ipc(ALICE)) {
-            WireFixture.await("it is admitted", silent.answers::isConnected);
-            WireFixture.await("it is sent away", () -> !silent.answers.isConnected());
+            Await.until("it is admitted", silent.answers::isConnected);
+            Await.until("it is sent away", () -> !silent.answers.isConnected());
         }
     }
 }

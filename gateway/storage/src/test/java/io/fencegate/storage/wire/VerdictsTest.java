@@ -16,6 +16,7 @@ import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
+import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -366,19 +367,19 @@ class VerdictsTest {
         }
         try (WireClient five = fixture.ipc(5)) {
             assertEquals("RequestRefused SESSION_LIMIT", five.hello().brief());
-            WireFixture.await("its answers end", () -> !five.answers.isConnected());
+            Await.until("its answers end", () -> !five.answers.isConnected());
         }
         final GatewayCounters counters = fixture.gateway.counters();
         assertEquals(4, counters.get(GatewayCounter.SESSIONS_MAX));
         // Some more get as far as that answer; whoever comes behind them is turned away at the door.
         final List<WireClient> crowd = new ArrayList<>();
-        WireFixture.await("one too many", () -> {
+        Await.until("one too many", () -> {
             crowd.add(fixture.ipc(6));
             return counters.get(GatewayCounter.CLIENTS_REFUSED, Verdict.SESSION_LIMIT) > 0;
         });
         CloseHelper.closeAll(crowd);
         four.get(0).sendGoodbye();
-        WireFixture.await("the goodbye", () -> counters.get(GatewayCounter.SESSIONS) == 3);
+        Await.until("the goodbye", () -> counters.get(GatewayCounter.SESSIONS) == 3);
         try (WireClient six = fixture.ipc(6)) {
             assertEquals("Welcome", six.hello().name);
         }

@@ -8,6 +8,7 @@ import io.aeron.AeronCounters;
 import io.aeron.exceptions.AeronException;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.WarmUp;
+import io.fencegate.testsupport.Await;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.agrona.concurrent.status.CountersReader;
@@ -42,7 +43,7 @@ class WarmUpTest {
         try (DriverProcess driver = DriverProcess.launch(directory)) {
             final Thread killer = new Thread(() -> {
                 try (Aeron beside = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectory()))) {
-                    WireFixture.await("writes of the warm-up", () -> isRead(beside.countersReader()));
+                    Await.until("writes of the warm-up", () -> isRead(beside.countersReader()));
                 }
                 driver.process().destroyForcibly();
             });

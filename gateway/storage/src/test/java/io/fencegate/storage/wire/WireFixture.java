@@ -24,7 +24,6 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -172,18 +171,6 @@ public final class WireFixture implements AutoCloseable {
             throw new AssertionError(reply);
         }
         return client;
-    }
-
-    /** Waits until something holds, and not for ever. */
-    public static void await(final String what, final BooleanSupplier condition) {
-        final IdleStrategy idle = idle();
-        final long deadline = System.nanoTime() + DEADLINE_NS;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("never: " + what);
-            }
-            idle.idle();
-        }
     }
 
     /** Leaves the cores to those that are waited for. */

@@ -1,7 +1,6 @@
 package io.fencegate.client.connection;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
@@ -9,7 +8,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** Runs and awaits the other threads of a test. */
 final class Background {
@@ -26,14 +24,6 @@ final class Background {
     static Throwable failureOf(final Future<?> future) {
         return assertThrows(ExecutionException.class, () -> future.get(30, TimeUnit.SECONDS))
                 .getCause();
-    }
-
-    static void await(final BooleanSupplier condition) throws InterruptedException {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadlineNs, "the condition was never met");
-            Thread.sleep(5);
-        }
     }
 
     static byte[] bytes(final Object text) {

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.spawn;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testsupport.Await;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -47,7 +47,7 @@ class ContentionTest {
                         bytes(THREADS / LOCKS * ROUNDS),
                         gate.read("lock-" + lock).orElseThrow().payload());
             }
-            await(() -> gate.activeNames() == 0);
+            Await.until(() -> gate.activeNames() == 0);
         }
     }
 

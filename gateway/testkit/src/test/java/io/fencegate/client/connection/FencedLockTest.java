@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
@@ -20,6 +19,7 @@ import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,7 @@ class FencedLockTest {
         assertTrue(other.lock("lost").tryLock());
         assertEquals(Optional.empty(), other.read("lost"));
         lock.unlock();
-        await(() -> gate.activeNames() == 0);
+        Await.until(() -> gate.activeNames() == 0);
     }
 
     @Test
@@ -116,7 +116,7 @@ class FencedLockTest {
             waiter.cancel(true);
             CloseHelper.close(blocker);
             ended.await();
-            await(() -> gate.activeNames() == 0);
+            Await.until(() -> gate.activeNames() == 0);
             assertEquals(Optional.empty(), other.election(lock.name()).leader());
         }
     }

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
@@ -13,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ class FencedMutexTest {
             if (!future.cancel(false)) {
                 future.get().close();
             }
-            await(() -> gate.activeNames() == 0);
+            Await.until(() -> gate.activeNames() == 0);
             assertEquals(Optional.empty(), other.election("race").leader());
         }
     }
@@ -90,7 +90,7 @@ class FencedMutexTest {
         final Future<Long> work = source.thenApply(FencedMutexTest::increment).orTimeout(1, TimeUnit.MILLISECONDS);
         assertInstanceOf(TimeoutException.class, failureOf(work));
         blocker.close();
-        await(() -> source.isCancelled() && gate.activeNames() == 0);
+        Await.until(() -> source.isCancelled() && gate.activeNames() == 0);
         assertEquals(Optional.empty(), other.election("stage").leader());
     }
 
@@ -105,7 +105,7 @@ class FencedMutexTest {
         assertInstanceOf(TimeoutException.class, failureOf(work.orTimeout(1, TimeUnit.MILLISECONDS)));
         task.run();
 
-        await(() -> !source.join().isHeld() && gate.activeNames() == 0);
+        Await.until(() -> !source.join().isHeld() && gate.activeNames() == 0);
         assertEquals(Optional.empty(), gate.read("queued"));
     }
 
@@ -118,7 +118,7 @@ class FencedMutexTest {
         });
 
         assertInstanceOf(RejectedExecutionException.class, failureOf(work));
-        await(() -> !source.join().orElseThrow().isHeld() && gate.activeNames() == 0);
+        Await.until(() -> !source.join().orElseThrow().isHeld() && gate.activeNames() == 0);
     }
 
     @Test
@@ -177,7 +177,7 @@ class FencedMutexTest {
         final HeldLock kept = spawn(gate.mutex("kept")::acquire).get();
         gate.mutex("until-exit").acquire();
         gate.mutex("dropped", HOUR).acquireAsync().get().onLost(lost::complete);
-        await(() -> {
+        Await.until(() -> {
             System.gc();
             return lost.isDone();
         });

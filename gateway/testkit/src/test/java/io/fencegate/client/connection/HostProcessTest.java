@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.io.File;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
@@ -99,7 +99,7 @@ class HostProcessTest {
     private static Future<FencegateConnection> whenRetrying(final Callable<FencegateConnection> connect)
             throws InterruptedException {
         final Future<FencegateConnection> connecting = Background.spawn(connect);
-        await(() -> connecting.isDone()
+        Await.until(() -> connecting.isDone()
                 || Thread.getAllStackTraces().values().stream().anyMatch(HostProcessTest::isPausedInConnect));
         return connecting;
     }
@@ -134,17 +134,17 @@ class HostProcessTest {
         public static void main(final String[] args) throws Exception {
             try (FencegateConnection gate = FencegateConnection.connect(args[0])) {
                 final Candidate candidate = gate.election("heap").join(held -> held.write(bytes("elected")));
-                await(() -> gate.read("heap").isPresent());
+                Await.until(() -> gate.read("heap").isPresent());
                 final long token = gate.read("heap").orElseThrow().token();
                 final long beganNs = System.nanoTime();
                 while (System.nanoTime() - beganNs < FULL_NS) {
                     fill();
                 }
                 hog = null;
-                await(candidate::isLeader);
-                await(() -> gate.read("heap").orElseThrow().token() > token);
+                Await.until(candidate::isLeader);
+                Await.until(() -> gate.read("heap").orElseThrow().token() > token);
                 gate.mutex("after").acquire().close();
-                await(() -> gate.state() == ConnectionState.CONNECTED);
+                Await.until(() -> gate.state() == ConnectionState.CONNECTED);
             }
         }
 
@@ -167,7 +167,7 @@ class HostProcessTest {
 
         public static void main(final String[] args) throws Exception {
             final Reference<ClassLoader> loader = deploy(args[0]);
-            await(() -> {
+            Await.until(() -> {
                 System.gc();
                 return loader.refersTo(null);
             });

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
@@ -15,6 +14,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,17 +41,17 @@ class LeaderElectionTest {
         gate.election("resign")
                 .observe(leader -> observed.set(
                         leader.map(found -> Long.toString(found.clientId())).orElse("none")));
-        await(() -> "none".equals(observed.get()));
+        Await.until(() -> "none".equals(observed.get()));
         try (FencegateConnection other = FencegateConnection.connect(kit.url());
                 FencegateClient client = FencegateClient.connect(kit.clientConfig())) {
             final Candidate first = gate.election("resign").join(new Recorder("a", events));
             assertEquals("a elected", events.take());
             final Candidate second = other.election("resign").join(new Recorder("b", events));
-            await(() -> client.describe("resign").waiters() == 1);
+            Await.until(() -> client.describe("resign").waiters() == 1);
             first.resign();
             assertEquals(List.of("a revoked", "b elected"), List.of(events.take(), events.take()));
             assertTrue(second.isLeader() && !first.isLeader());
-            await(() -> Long.toString(other.clientId()).equals(observed.get()));
+            Await.until(() -> Long.toString(other.clientId()).equals(observed.get()));
         }
         assertEquals(List.of("b revoked", "a elected"), List.of(events.take(), events.take()));
     }

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
@@ -14,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +38,7 @@ class LockOwnershipTest {
         assertThrows(IllegalStateException.class, () -> second.write(bytes("second")));
         second.close();
         assertArrayEquals(bytes("first"), gate.read("two").orElseThrow().payload());
-        await(() -> gate.activeNames() == 0);
+        Await.until(() -> gate.activeNames() == 0);
     }
 
     @Test
@@ -103,7 +103,7 @@ class LockOwnershipTest {
         assertTrue(other.lock("dead").tryLock(30, TimeUnit.SECONDS));
 
         spawn(() -> gate.lock("dead-writer").acquire().write(bytes("a"))).get();
-        await(() -> {
+        Await.until(() -> {
             System.gc();
             return gate.lock("dead-writer").tryLock();
         });

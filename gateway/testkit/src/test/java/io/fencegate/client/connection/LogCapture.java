@@ -1,5 +1,6 @@
 package io.fencegate.client.connection;
 
+import io.fencegate.testsupport.Await;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
@@ -23,7 +24,7 @@ final class LogCapture extends Handler implements AutoCloseable {
     }
 
     void await(final String... parts) throws InterruptedException {
-        Background.await(() -> !lines(parts).isEmpty());
+        Await.until(() -> !lines(parts).isEmpty());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
@@ -20,6 +19,7 @@ import io.fencegate.storage.Gateway;
 import io.fencegate.storage.GatewayConfig;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,12 +53,12 @@ class OutageTest {
             writes.forEach(write -> assertInstanceOf(WriteUnansweredException.class, failureOf(write)));
             assertThrows(WriteUnansweredException.class, held::flush);
             assertInstanceOf(NotReachableException.class, failureOf(unfenced));
-            await(() -> gate.election("unfenced").leader().isEmpty());
+            Await.until(() -> gate.election("unfenced").leader().isEmpty());
             assertTrue(held.isHeld());
 
             kit.startGateway();
             final FencegateConnection reader = kit.connect();
-            await(() -> reader.read("gateway").isPresent());
+            Await.until(() -> reader.read("gateway").isPresent());
             assertEquals(257, held.write(bytes("after")).sequence());
         }
     }
@@ -80,7 +80,7 @@ class OutageTest {
         kit.restartSequencer();
         assertTrue(next.get().token() > brief.token());
         assertTrue(lasting.isHeld() && !brief.isHeld());
-        await(() -> gate.activeNames() == 2);
+        Await.until(() -> gate.activeNames() == 2);
         assertEquals(Optional.empty(), gate.election("timed").leader());
     }
 

@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import static io.fencegate.client.connection.Background.await;
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
 import static io.fencegate.client.connection.Background.spawn;
@@ -15,6 +14,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
+import io.fencegate.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ class ReportingTest {
         other.lock("queued", Duration.ofHours(1)).lock();
         final Future<HeldLock> first = spawn(gate.lock("queued")::acquire);
         try (FencegateClient client = FencegateClient.connect(kit.clientConfig())) {
-            await(() -> client.describe("queued").waiters() == 1);
+            Await.until(() -> client.describe("queued").waiters() == 1);
         }
         final List<HeldLock> brief = new ArrayList<>();
         for (int i = 0; i < 15; i++) {
@@ -90,14 +90,15 @@ class ReportingTest {
             assertThrows(
                     NotReachableException.class,
                     () -> gate.lock("queued").throwOnOutage().tryAcquire(Duration.ofMillis(1)));
-            await(() -> brief.stream().noneMatch(HeldLock::isHeld));
+            Await.until(() -> brief.stream().noneMatch(HeldLock::isHeld));
         } finally {
             kit.restartSequencer();
         }
 
         assertEquals(ConnectionState.CONNECTED, states.take());
         log.await("INFO", "Reconnected");
-        await(() -> log.lines("WARNING", "lock was lost", "resource=brief-").size() == 10);
+        Await.until(
+                () -> log.lines("WARNING", "lock was lost", "resource=brief-").size() == 10);
         assertEquals(1, log.lines("resource=brief-", "are omitted").size());
         gate.close();
         assertEquals(ConnectionState.CLOSED, states.take());
@@ -116,7 +117,7 @@ class ReportingTest {
             log.await("WARNING", "unreachable=gateway");
             assertEquals(ConnectionState.DISCONNECTED, gate.state());
             kit.startGateway();
-            await(() -> gate.state() == ConnectionState.CONNECTED);
+            Await.until(() -> gate.state() == ConnectionState.CONNECTED);
         }
     }
 }

@@ -23,7 +23,7 @@ import io.fencegate.client.lease.PendingHeal;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.verification.parts.Deadline;
+import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -144,7 +144,7 @@ class AmnesiaTest {
                     null,
                     bob.agent());
             invoker.start();
-            Deadline.await("the lease is healed", () -> {
+            Await.until("the lease is healed", () -> {
                 invoker.invoke();
                 return pending.isDone();
             });

@@ -28,6 +28,7 @@ final class HouseRules {
             Map.entry("codecs", Set.of()),
             Map.entry("core", Set.of()),
             Map.entry("tuning", Set.of()),
+            Map.entry("testsupport", Set.of()),
             Map.entry("journal", Set.of("codecs")),
             Map.entry("cluster", Set.of("core", "codecs")),
             Map.entry("sequencer", Set.of("core", "codecs", "cluster")),

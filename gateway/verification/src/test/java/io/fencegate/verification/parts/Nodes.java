@@ -11,6 +11,7 @@ import io.fencegate.sequencer.SequencerNode;
 import io.fencegate.sequencer.SequencerTimings;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
+import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -81,14 +82,14 @@ public final class Nodes implements AutoCloseable {
     }
 
     public int awaitLeader() {
-        Deadline.await("there is a leader", () -> leader() >= 0);
+        Await.until("there is a leader", () -> leader() >= 0);
         return leader();
     }
 
     /** A node has applied as much of the log as the leader. */
     public void awaitApplied(final int memberId) {
         final long position = nodes[awaitLeader()].counters().positionApplied();
-        Deadline.await(
+        Await.until(
                 "node " + memberId + " has applied the log up to " + position,
                 () -> nodes[memberId].counters().positionApplied() >= position);
     }

@@ -17,7 +17,7 @@ import io.fencegate.codecs.wire.ReadEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.PayloadCrc;
-import io.fencegate.verification.parts.Deadline;
+import io.fencegate.testsupport.Await;
 import io.fencegate.verification.story.Call;
 import io.fencegate.verification.story.Told;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +65,7 @@ final class HandPen implements GatewayPen {
     /** Opens, and waits until the gateway has read that. @return what waits for the answer */
     Supplier<Told> sendOpen(final Grant grant) {
         send(encodeOpen(grant));
-        Deadline.await("an open is read", this::isAllRead);
+        Await.until("an open is read", this::isAllRead);
         return () -> opened(grant, hear());
     }
 
@@ -171,12 +171,12 @@ final class HandPen implements GatewayPen {
     }
 
     private void send(final int length) {
-        Deadline.await("a request is taken", () -> offer(length));
+        Await.until("a request is taken", () -> offer(length));
     }
 
     private WireReply hear() {
         reply = null;
-        Deadline.await("a request is answered", () -> answers.poll(assembler, 1) >= 0 && reply != null);
+        Await.until("a request is answered", () -> answers.poll(assembler, 1) >= 0 && reply != null);
         return reply;
     }
 

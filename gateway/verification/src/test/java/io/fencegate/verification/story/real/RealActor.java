@@ -11,7 +11,7 @@ import io.fencegate.client.lease.Revocation;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.verification.parts.Deadline;
+import io.fencegate.testsupport.Await;
 import io.fencegate.verification.story.Call;
 import io.fencegate.verification.story.Told;
 import java.time.Duration;
@@ -123,7 +123,7 @@ final class RealActor implements AutoCloseable {
         }
         final PendingLease pending = through.offerAcquire(call.resource(), ttl, Duration.ofMillis(call.waitMs()));
         waits.put(call.resource(), pending);
-        Deadline.await("an acquire is queued", () -> through.poll() >= 0 && (pending.place() > 0 || pending.isDone()));
+        Await.until("an acquire is queued", () -> through.poll() >= 0 && (pending.place() > 0 || pending.isDone()));
         return pending.isDone()
                 ? granted(pending.lease())
                 : Told.of(LeaseVerdict.QUEUED).fact("place", pending.place());
@@ -131,7 +131,7 @@ final class RealActor implements AutoCloseable {
 
     private Told await(final Call call) {
         final PendingLease pending = waits.get(call.resource());
-        Deadline.await("a wait is over", () -> client.poll() >= 0 && pending.isDone());
+        Await.until("a wait is over", () -> client.poll() >= 0 && pending.isDone());
         return granted(pending.lease());
     }
 

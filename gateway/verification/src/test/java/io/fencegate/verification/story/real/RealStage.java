@@ -8,10 +8,10 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.Threading;
+import io.fencegate.testsupport.Await;
 import io.fencegate.verification.history.Event;
 import io.fencegate.verification.history.EventKind;
 import io.fencegate.verification.history.History;
-import io.fencegate.verification.parts.Deadline;
 import io.fencegate.verification.story.Call;
 import io.fencegate.verification.story.Journaled;
 import io.fencegate.verification.story.Stage;
@@ -144,7 +144,7 @@ final class RealStage implements Stage {
                 relays.get(turn.actor()).join();
             }
             case LEASE_ENDS ->
-                Deadline.await(
+                Await.until(
                         "a lease is over",
                         () -> observer.describe(prefix + turn.resource()).token() != turn.token());
             case GATEWAY_STOPS -> {

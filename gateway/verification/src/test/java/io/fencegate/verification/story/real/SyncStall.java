@@ -1,7 +1,7 @@
 package io.fencegate.verification.story.real;
 
 import io.fencegate.storage.Threading;
-import io.fencegate.verification.parts.Deadline;
+import io.fencegate.testsupport.Await;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Holds the agent that syncs fences between two duty cycles: to the line that is a disk which takes its time. */
@@ -18,12 +18,12 @@ final class SyncStall implements IdleStrategy {
     /** From its return on nothing is synced. */
     void begin() {
         isAsked = true;
-        Deadline.await("syncs stand still", () -> isHeld);
+        Await.until("syncs stand still", () -> isHeld);
     }
 
     void end() {
         isAsked = false;
-        Deadline.await("syncs go on", () -> !isHeld);
+        Await.until("syncs go on", () -> !isHeld);
     }
 
     @Override

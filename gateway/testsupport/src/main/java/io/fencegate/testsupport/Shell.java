@@ -1,4 +1,4 @@
-package io.fencegate.app.distribution;
+package io.fencegate.testsupport;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,10 +16,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A terminal as a user has it: one shell, which is given blocks of commands and keeps its variables and its jobs. Its
- * PATH holds a few common tools and neither Maven nor Java. At the close it and all its jobs end, however far it came.
+ * One bash process that runs blocks of commands and keeps its variables and jobs between them. Its PATH has a few
+ * common tools, and neither Maven nor Java. Closing it kills the shell and all its jobs.
  */
-final class Shell implements AutoCloseable {
+public final class Shell implements AutoCloseable {
     private static final List<String> TOOLS = List.of(
             "bash",
             "cat",
@@ -61,11 +61,12 @@ final class Shell implements AutoCloseable {
     /**
      * Opens a terminal.
      *
-     * @param directory where it stands
+     * @param directory the working directory
      * @param tools a new folder for the tools on its PATH
      * @param variables besides PATH, HOME and JAVA_HOME
      */
-    static Shell open(final Path directory, final Path tools, final Map<String, String> variables) throws IOException {
+    public static Shell open(final Path directory, final Path tools, final Map<String, String> variables)
+            throws IOException {
         Files.createDirectories(tools);
         for (final String tool : TOOLS) {
             Files.createSymbolicLink(tools.resolve(tool), which(tool));
@@ -92,7 +93,7 @@ final class Shell implements AutoCloseable {
      * @return what they printed, on both streams
      * @throws AssertionError if one failed, or they did not end
      */
-    List<String> run(final String commands, final long timeoutSeconds) throws IOException, InterruptedException {
+    public List<String> run(final String commands, final long timeoutSeconds) throws IOException, InterruptedException {
         send(commands + "\necho " + END);
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         final List<String> printed = new ArrayList<>();

@@ -1,9 +1,9 @@
 package io.fencegate.app.session;
 
-import io.fencegate.app.Await;
 import io.fencegate.app.CtrlC;
 import io.fencegate.app.Fencegate;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.testsupport.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * {@code echo $?}. Commands that go on until they are told to end, and those that run programs, are processes of their
  * own; the others run in this one.
  */
-final class Shell implements AutoCloseable {
+final class PageInterpreter implements AutoCloseable {
     /** Where the page says that the state lies. */
     private static final String HOME = "/home/you/.local/state";
 
@@ -44,7 +44,7 @@ final class Shell implements AutoCloseable {
     private int exitCode;
 
     /** A shell whose state, files and programs lie in a directory of its own. */
-    Shell(final Path directory) throws IOException {
+    PageInterpreter(final Path directory) throws IOException {
         this.directory = directory;
         final Path program = Files.createDirectories(directory.resolve("bin")).resolve("fencegate");
         Files.writeString(program, "#!/bin/sh\nexec " + String.join(" ", java()) + " \"$@\"\n");

@@ -2,7 +2,7 @@ package io.fencegate.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
 import io.fencegate.client.ClientConfig;
@@ -22,23 +22,21 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.GatewayConfig;
+import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 
 /** Three members in this process, on free loopback ports, and a media driver for their clients. */
-final class TestCluster implements NodeListener, AutoCloseable {
+final class GatewayTestCluster extends TestCluster<GatewayMember> implements NodeListener {
     static final int MEMBERS = 3;
 
     /** Longer than shipped, so that a busy machine causes no elections of its own. */
@@ -48,13 +46,13 @@ final class TestCluster implements NodeListener, AutoCloseable {
 
     final List<String> notices = new CopyOnWriteArrayList<>();
     final List<String> failures = new CopyOnWriteArrayList<>();
-    private final GatewayMember[] members = new GatewayMember[MEMBERS];
     private final List<MemberAddress> addresses;
     private final Path root;
     private final UnaryOperator<MemberConfig> settings;
     private final MediaDriver clientDriver = EmbeddedDriver.launch();
 
-    TestCluster(final Path root, final UnaryOperator<MemberConfig> settings) {
+    GatewayTestCluster(final Path root, final UnaryOperator<MemberConfig> settings) {
+        super(MEMBERS, root);
         this.root = root;
         this.settings = settings;
         final int first = PortFinder.inARow("localhost", MEMBERS * MemberConfig.PORTS);
@@ -63,40 +61,33 @@ final class TestCluster implements NodeListener, AutoCloseable {
                 .toList();
     }
 
-    TestCluster startAll() {
-        IntStream.range(0, MEMBERS).forEach(this::start);
-        awaitReady();
-        return this;
-    }
-
-    void start(final int member) {
-        start(member, UnaryOperator.identity());
+    /** Returns a cluster whose members are all ready. */
+    static GatewayTestCluster started(final Path root, final UnaryOperator<MemberConfig> settings) {
+        final GatewayTestCluster cluster = new GatewayTestCluster(root, settings);
+        cluster.startAll();
+        return cluster;
     }
 
     void start(final int member, final UnaryOperator<MemberConfig> ownSettings) {
+        adopt(member, launch(member, ownSettings));
+    }
+
+    @Override
+    protected GatewayMember launch(final int member) {
+        return launch(member, UnaryOperator.identity());
+    }
+
+    @Override
+    protected void awaitStarted() {
+        awaitReady();
+    }
+
+    private GatewayMember launch(final int member, final UnaryOperator<MemberConfig> ownSettings) {
         final MemberConfig config = MemberConfig.of(member, addresses, directory(member), aeronDirectory(member))
                 .withGateway(GatewayConfig.of("replaced", new JournalConfig(root, 1 << 20, 0, 64 << 10)))
                 .withTimings(ClusterTimings.deployed(LEADER_TIMEOUT_MS))
                 .withFloor(Floor.NONE);
-        members[member] = GatewayMember.launch(ownSettings.apply(settings.apply(config)), this);
-    }
-
-    void stop(final int member) {
-        CloseHelper.close(members[member]);
-        members[member] = null;
-    }
-
-    void stopAll() {
-        IntStream.range(0, MEMBERS).forEach(this::stop);
-    }
-
-    void wipe(final int member) {
-        stop(member);
-        IoUtil.delete(directory(member).toFile(), false);
-    }
-
-    GatewayMember member(final int member) {
-        return members[member];
+        return GatewayMember.launch(ownSettings.apply(settings.apply(config)), this);
     }
 
     int leader() {
@@ -115,14 +106,6 @@ final class TestCluster implements NodeListener, AutoCloseable {
                 .filter(member -> member != leader)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    Path directory(final int member) {
-        return root.resolve("node" + member);
-    }
-
-    Path aeronDirectory(final int member) {
-        return root.resolve("aeron" + member);
     }
 
     String consensusEndpoint(final int member) {
@@ -163,14 +146,15 @@ final class TestCluster implements NodeListener, AutoCloseable {
     }
 
     void await(final String what, final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (!failures.isEmpty() || System.nanoTime() - startNs > TIMEOUT_NS) {
-                fail("waiting for " + what + ": failures=" + failures + " notices=" + notices + " states="
-                        + running().map(GatewayMember::state).toList());
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
+        final Supplier<String> details = () -> "waiting for " + what + ": failures=" + failures + " notices=" + notices
+                + " states=" + running().map(GatewayMember::state).toList();
+        Await.until(
+                () -> {
+                    final boolean holds = condition.getAsBoolean();
+                    assertTrue(holds || failures.isEmpty(), details);
+                    return holds;
+                },
+                details);
     }
 
     /** Waits for all members, stops them, checks that their journals are equal, and returns the accepted payloads. */
@@ -207,10 +191,6 @@ final class TestCluster implements NodeListener, AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(this::stopAll, clientDriver);
-    }
-
-    private Stream<GatewayMember> running() {
-        return Arrays.stream(members).filter(Objects::nonNull);
     }
 
     private List<Integer> fingerprints(final int member) {

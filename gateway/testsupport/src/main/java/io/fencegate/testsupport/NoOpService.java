@@ -1,4 +1,4 @@
-package io.fencegate.sequencer;
+package io.fencegate.testsupport;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
@@ -9,8 +9,8 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
-/** A service without a law of its own. */
-class EchoService implements ClusteredService {
+/** A clustered service that ignores every callback. */
+public class NoOpService implements ClusteredService {
     @Override
     public void onStart(final Cluster cluster, final Image snapshotImage) {}
 
