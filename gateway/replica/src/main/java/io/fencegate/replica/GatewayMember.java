@@ -190,7 +190,7 @@ public final class GatewayMember implements AutoCloseable {
         return new MemberJournalFiles(config.gateway().journal().directory());
     }
 
-    /** Returns null if the member cannot help itself. */
+    /** Returns the repair for a failure, or null if the member cannot repair it. */
     private Runnable repairOf(final Reason reason, final String message, final Throwable cause) {
         final boolean isLogWrong = cause instanceof DivergedJournalException diverged && diverged.isLogWrong();
         if (isLogWrong || reason == Reason.DIRECTORY_OUTDATED || reason == Reason.FILE_DAMAGED) {
@@ -223,7 +223,7 @@ public final class GatewayMember implements AutoCloseable {
         }
     }
 
-    /** Takes the first failure of one run. What follows while that run is closed is only a consequence. */
+    /** Handles the first failure of one run. Later ones are only consequences of closing that run. */
     private final class Run implements NodeListener {
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 /**
  * The configuration of a {@link GatewayMember}. Immutable; creating it opens nothing.
  *
- * @param node its place in the cluster; a member's ingress port takes requests, and the next one sends responses
- * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints, durability and
- *     the limit on pending responses are replaced by the member's
+ * @param node its cluster settings; a member's ingress port takes requests, and the next port sends responses
+ * @param gateway its limits, keys, credentials and journal settings; the directories, endpoints, durability and the
+ *     limit on pending responses are replaced by the member's
  * @param floor the token floor if this member creates the cluster's journal, else ignored
  */
 public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) {
@@ -89,22 +89,14 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
     }
 
     /**
-     * Lays out a member's ports.
-     *
-     * @param host that all members and clients can resolve
-     * @param port the first of its {@link #PORTS}
-     * @return its address
+     * Returns the address of a member that uses {@link #PORTS} consecutive ports from {@code port}. All members and
+     * clients must be able to resolve the host.
      */
     public static MemberAddress address(final String host, final int port) {
         return new MemberAddress(host, port, port + 2, port + 3, port + 4, port + 5);
     }
 
-    /**
-     * Formats the gateway channel for clients.
-     *
-     * @param members the addresses of all members
-     * @return their channels, joined by commas
-     */
+    /** Returns the gateway channel for clients: the channels of all members, joined by commas. */
     public static String clientChannel(final List<MemberAddress> members) {
         return members.stream()
                 .map(member -> "aeron:udp?endpoint=" + member.at(member.ingressPort()) + "|control="
@@ -112,32 +104,17 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                 .collect(Collectors.joining(","));
     }
 
-    /**
-     * Locates a member's journal.
-     *
-     * @param directory the member's data directory
-     * @return its journal directory
-     */
+    /** Returns the journal directory within a member's data directory. */
     public static Path journalOf(final Path directory) {
         return directory.resolve("journal");
     }
 
-    /**
-     * Returns a copy with other gateway settings.
-     *
-     * @param other limits, keys, credentials and journal settings
-     * @return the copy
-     */
+    /** Returns a copy with other limits, keys, credentials and journal settings. */
     public MemberConfig withGateway(final GatewayConfig other) {
         return new MemberConfig(node, other, floor);
     }
 
-    /**
-     * Returns a copy with a floor.
-     *
-     * @param other the token floor of a new journal
-     * @return the copy
-     */
+    /** Returns a copy with another token floor for a new journal. */
     public MemberConfig withFloor(final Floor other) {
         return new MemberConfig(node, gateway, other);
     }
@@ -157,12 +134,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
         return new MemberConfig(other, gateway, floor);
     }
 
-    /**
-     * Returns a copy with other timeouts.
-     *
-     * @param timings of heartbeats and elections
-     * @return the copy
-     */
+    /** Returns a copy with other heartbeat and election timeouts. */
     public MemberConfig withTimings(final ClusterTimings timings) {
         final NodeConfig other = new NodeConfig(
                 ROLE, node.memberId(), node.members(), node.storage(), timings, node.threading(), node.maintenance());

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Sets a stopped member's Raft directory aside, once {@link SetAsideRule} allows it.
  *
- * @param config of the member
+ * @param config the member's configuration
  * @param listener receives notices
  * @param isClosed ends the wait
  */
@@ -55,7 +55,7 @@ record RaftDirectoryRepair(MemberConfig config, NodeListener listener, BooleanSu
                 + ". If they are damaged too, see \"Recover from the loss of a majority\" in docs/replication.md";
     }
 
-    /** The membership file may be the damaged one, so the journal is asked first. */
+    /** The membership file may be the damaged one, so the journal's role is read first. */
     private OptionalLong findClusterId() {
         final OptionalLong ofJournal =
                 JournalRole.of(config.gateway().journal().directory()).clusterId();

@@ -24,7 +24,9 @@ final class EventLoop implements Agent, AutoCloseable {
     /** An IPC response ends the polling of sockets if the last UDP response is older than this. */
     private static final long UDP_QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** After a request that nobody announced, as from an older client, sleeps last 1 ms for this long. */
+    /**
+     * After a request that came without a wake-up, as an older client's does, sleeps are capped at 1 ms for this long.
+     */
     private static final long UNANNOUNCED_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Doorbell doorbell = new Doorbell();
@@ -65,12 +67,12 @@ final class EventLoop implements Agent, AutoCloseable {
         return idle;
     }
 
-    /** Another thread did something that a response may wait for. */
+    /** Wakes the event loop, because another thread has finished work that a response may wait for. */
     void onBackgroundWork() {
         doorbell.wake();
     }
 
-    /** Another thread may have published to a UDP client. */
+    /** Wakes the media driver, because another thread may have published to a UDP client. */
     synchronized void onBackgroundResponse() {
         driverOfBackground.ring();
     }

@@ -3,7 +3,7 @@ package io.fencegate.storage;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
-/** Runs an agent until the first thing that it throws, and then never again. The agent's thread. */
+/** Runs an agent until it first throws, then reports the failure and terminates it. Runs on that agent's thread. */
 final class FailStopAgent implements Agent {
     private final Agent agent;
     private final FailStop failStop;

@@ -121,15 +121,15 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void start() {
-        // 1. The media driver, and the agent that keeps in touch with it; nobody listens yet.
+        // 1. Connect to the media driver and start the admission agent. The endpoints are not open yet.
         agents.connect();
 
-        // 2. The fence table: its memory is taken now.
+        // 2. Allocate the fence table.
         final FenceLimits limits = config.fences();
         fences = new OffHeapFenceTable(
                 limits.resourcesMax(), limits.nameBytesMax(), limits.payloadLengthMax(), new SecureRandom().nextLong());
 
-        // 3. The journal, from then on ours alone. While there is something to recover clients are told RECOVERING.
+        // 3. Lock and recover the journal. Meanwhile the event loop refuses clients with RECOVERING.
         final Sealer sealer = agents.sealer();
         final FenceRecovery recovery = new FenceRecovery(
                 fences,
@@ -143,11 +143,11 @@ public final class Gateway implements AutoCloseable {
                 config.scope(), fences, config.journal().directory().toString());
         report = reportRecovery();
 
-        // 4. Syncs, segments, keys and replays, before the event loop needs them.
+        // 4. Start the agents for syncs, segments, keys and replays before the event loop needs them.
         final AppendedPosition appended = new AppendedPosition();
         agents.startBackground(journal, appended, ReplayBounds.of(journal, config.durability()));
 
-        // 5. The event loop serves.
+        // 5. Hand the recovered state to the event loop.
         startLine();
         agents.line()
                 .serve(new Served(
@@ -162,7 +162,7 @@ public final class Gateway implements AutoCloseable {
         awaitServing();
     }
 
-    /** A duty cycle that began before the hand-over would still refuse a hello that is sent after the launch. */
+    /** A duty cycle that started before the handover would still refuse a hello that is sent after the launch. */
     private void awaitServing() {
         final long deadlineNs = System.nanoTime() + SERVING_WAIT_NS;
         while (!agents.line().isServing() && System.nanoTime() - deadlineNs < 0) {

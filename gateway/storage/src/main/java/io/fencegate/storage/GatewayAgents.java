@@ -50,7 +50,7 @@ public final class GatewayAgents implements AutoCloseable {
     /** The pause between polls while waiting for the media driver's response. */
     private static final long AWAIT_NS = 1_000L;
 
-    /** How long a checkpoint that is being written may still take when the gateway is closed. */
+    /** How long closing the gateway waits for a checkpoint in progress. */
     private static final int CHECKPOINT_END_MS = 1000;
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
@@ -71,11 +71,11 @@ public final class GatewayAgents implements AutoCloseable {
     private volatile GatewayErrors errors;
 
     /**
-     * Reads the seal keys; starts nothing.
+     * Reads the seal keys, and starts nothing.
      *
      * @param config the gateway's configuration
      * @param failStop called when an agent fails
-     * @param onBackgroundResponse called when an agent beside the event loop has given the media driver work
+     * @param onBackgroundResponse called when a background agent may have given the media driver something to send
      */
     public GatewayAgents(final GatewayConfig config, final FailStop failStop, final Runnable onBackgroundResponse) {
         this.config = config;
@@ -121,9 +121,9 @@ public final class GatewayAgents implements AutoCloseable {
     /**
      * Starts the agents that need the journal.
      *
-     * @param journal open for appends
+     * @param journal the journal, open for appends
      * @param appended the position to sync, at {@link Durability#DISK}
-     * @param bounds how much may be replayed
+     * @param bounds how much of the journal may be replayed
      */
     public void startBackground(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
@@ -141,20 +141,20 @@ public final class GatewayAgents implements AutoCloseable {
     }
 
     /**
-     * Runs a further agent that sleeps between its duty cycles, until {@link #stopBackground()}.
+     * Runs another agent, which sleeps between its duty cycles, until {@link #stopBackground()}.
      *
-     * @param agent to run on its own thread
-     * @param sleepMs between duty cycles
+     * @param agent the agent, which gets its own thread
+     * @param sleepMs the pause between duty cycles
      */
     public void runPeriodically(final Agent agent, final long sleepMs) {
         backgroundRunners.add(scheduler.run(agent, new SleepingMillisIdleStrategy(sleepMs)));
     }
 
     /**
-     * Prepares for an event loop on a thread that the caller owns.
+     * Prepares for an event loop that runs on the caller's own thread.
      *
      * @param wakeEventLoop called after an agent has done work that the event loop may wait for
-     * @return the part of its duty cycle that wakes the agents that have work
+     * @return an agent that wakes the background agents that have work; call it in each duty cycle
      */
     public Agent waker(final Runnable wakeEventLoop) {
         return scheduler.waker(wakeEventLoop);
@@ -217,7 +217,7 @@ public final class GatewayAgents implements AutoCloseable {
         final AgentRunner checkpoints = scheduler.run(
                 new CheckpointAgent(journal, config.journal(), counters::countMissedCheckpoint, errors, clock),
                 loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
-        // A checkpoint of millions of resources takes long. An interrupt closes its files and ends it.
+        // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_END_MS, interrupted -> {}));
         backgroundRunners.add(() -> counters.logRefusal(true));
     }
@@ -253,7 +253,7 @@ public final class GatewayAgents implements AutoCloseable {
                 log.onFatal(cause);
             }
         } finally {
-            // Also when recording failed, as it does without memory.
+            // Also if logging the error failed, as it does when memory is exhausted.
             failStop.onFailure(agent, cause);
         }
     }

@@ -25,7 +25,7 @@ import io.fencegate.storage.session.SessionLimits;
  *     Without keys the gateway trusts its clients
  * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
  *     disables login
- * @param scope whose tokens and which names the gateway takes
+ * @param scope the token issuer and the partition that the gateway serves
  */
 public record GatewayConfig(
         String aeronDirectory,
@@ -52,7 +52,7 @@ public record GatewayConfig(
      *     Without keys the gateway trusts its clients
      * @param credentials the principals that may connect or replay, reloaded every second; {@link CredentialBook#NONE}
      *     disables login
-     * @param scope whose tokens and which names the gateway takes
+     * @param scope the token issuer and the partition that the gateway serves
      * @throws IllegalArgumentException if an argument is null or the Aeron directory is blank
      */
     public GatewayConfig {
@@ -155,7 +155,7 @@ public record GatewayConfig(
     /**
      * Returns a copy for an external token issuer, a partition, or both.
      *
-     * @param other whose tokens and which names the gateway takes
+     * @param other the token issuer and the partition that the gateway serves
      * @return the modified copy
      */
     public GatewayConfig withScope(final GatewayScope other) {

@@ -29,7 +29,7 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
     private static final String FILE = "fencegate-gateway-errors.dat";
     private static final int LENGTH = 64 << 10;
 
-    /** The rest is for what the gateway dies of, however many it survived. */
+    /** The space for non-fatal errors. The rest is reserved, so that a fatal error always fits. */
     private static final int SURVIVED_LENGTH = 48 << 10;
 
     private final File file;
@@ -44,11 +44,11 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
     }
 
     /**
-     * Begins without errors, whatever an earlier gateway left. Only for who holds the journal: a gateway that runs has such a
-     * file.
+     * Creates an empty log, replacing any that an earlier gateway left. Call it only with the journal locked, or it
+     * would replace the log of a running gateway.
      *
-     * @param aeronDirectory of the media driver, which runs
-     * @return the errors; where no file can be made nobody else sees them
+     * @param aeronDirectory the directory of a running media driver
+     * @return the log; if the file cannot be created, it is kept in memory and other processes cannot read it
      */
     public static GatewayErrors create(final Path aeronDirectory) {
         final Path path = aeronDirectory.resolve(FILE);
@@ -63,11 +63,11 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
     }
 
     /**
-     * Reads the errors of a gateway, which does not notice.
+     * Reads a gateway's errors without disturbing it. Does nothing if there is no log.
      *
-     * @param aeronDirectory of its media driver
-     * @param visitor told of each distinct error
-     * @throws IOException if the file is there and cannot be read
+     * @param aeronDirectory the directory of the gateway's media driver
+     * @param visitor called for each distinct error
+     * @throws IOException if the file exists and cannot be read
      */
     public static void read(final Path aeronDirectory, final ErrorConsumer visitor) throws IOException {
         final byte[] bytes;
@@ -87,7 +87,7 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
         survived.record(cause);
     }
 
-    /** The gateway dies of this. @param cause of it */
+    /** Records an error that stops the gateway. */
     void onFatal(final Throwable cause) {
         fatal.record(cause);
     }

@@ -10,16 +10,15 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Looks once a second who may log in, and which keys there are; others it gives to the line's sealer, which verifies with
- * them from the next open on. While keys can not be had, the ones before serve: a gateway never goes on without a key.
+ * Reloads the credentials and the seal keys once a second. Changed keys go to the event loop's sealer, and apply from
+ * the next open. If reloading fails, the previous keys stay, so a gateway that has a key never runs without one.
  *
- * <p>A thread of its own, because a file may keep it waiting.
+ * <p>Has its own thread, because reading a file may block.
  */
 final class KeyAgent implements Agent {
-    /** Name of the agent and its thread. */
     static final String ROLE_NAME = "gate-keys";
 
-    /** Longest sleep, so that the agent ends soon when it is closed, in milliseconds. */
+    /** Shorter than the reload interval, so that the agent stops promptly when it is closed. */
     static final long IDLE_MS = 50;
 
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -34,15 +33,11 @@ final class KeyAgent implements Agent {
     private long lookedNs;
 
     /**
-     * Looks a second from now for the first time.
+     * Creates the agent. Its first reload is due in one second.
      *
-     * @param source of the keys
-     * @param keys that the sealer has; none: it gets none
-     * @param sealer of the line
-     * @param credentials of clients
-     * @param onFailure told each time that keys can not be had
-     * @param errors told of why, where there is an exception
-     * @param clock that only rises
+     * @param keys the sealer's current keys; if there are none, only the credentials are reloaded
+     * @param onFailure called for each reload that yields no key
+     * @param errors receives the exception of a failed reload, if there is one
      */
     KeyAgent(
             final SealKey.Source source,
@@ -96,7 +91,7 @@ final class KeyAgent implements Agent {
         try {
             return source.read();
         } catch (final RuntimeException unreadable) {
-            // The source tells people why.
+            // The source reports the cause to the operator.
             errors.onError(unreadable);
             return List.of();
         }

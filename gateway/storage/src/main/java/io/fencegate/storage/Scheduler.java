@@ -10,13 +10,13 @@ import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Composes a gateway's agents and threads as its {@link SchedulerMode} says. Agents know nothing of that: they tell how much
- * they did, and whether there is something to do.
+ * Starts a gateway's agents on threads, according to the {@link SchedulerMode}. The agents do not know the mode: they
+ * only report their work count, and whether they have work.
  *
- * <p>What is shared is the looking for work, never the waiting for a disk, a file or the media driver: two agents on one thread
- * would put an open behind a long sync, or the writers' space behind a checkpoint.
+ * <p>Shared mode shares only the check for work, never a thread that can block on a disk, a file or the media driver.
+ * With two agents on one thread, an open would wait for a long sync, or the next segment for a checkpoint.
  *
- * <p>The thread that launches the gateway.
+ * <p>Used by the thread that launches the gateway.
  */
 final class Scheduler {
     private final Waker waker = new Waker();
@@ -24,18 +24,13 @@ final class Scheduler {
     private final FailStop failStop;
     private volatile Runnable wakeLine = () -> {};
 
-    /**
-     * Runs nobody yet.
-     *
-     * @param threading mode, threads, and how the line waits
-     * @param failStop told of whatever an agent throws, on that agent's thread
-     */
+    /** Creates a scheduler that passes any agent's exception to {@code failStop}, on that agent's thread. */
     Scheduler(final Threading threading, final FailStop failStop) {
         this.threading = threading;
         this.failStop = failStop;
     }
 
-    /** Starts an event loop that has to be woken whenever another agent has done work. @return what ends it */
+    /** Starts the event loop. {@code wake} is called whenever another agent has done work. */
     AgentRunner runLine(final Agent line, final IdleStrategy idle, final Runnable wake) {
         wakeLine = wake;
         final Agent duty = switch (threading.mode()) {
@@ -46,12 +41,11 @@ final class Scheduler {
     }
 
     /**
-     * Starts an agent that works on files when clients give it cause.
+     * Starts an agent that does file I/O on demand.
      *
-     * @param agent to run
-     * @param hasWork whether it has something to do or to watch; asked by any thread, neither waits nor allocates
-     * @param idle how it waits while it looks for work itself
-     * @return what ends it, and waits for that however long it takes: an interrupt would close the file that it syncs or reads
+     * @param hasWork whether it has work to do or to watch; called from any thread, and must not block or allocate
+     * @param idle its idle strategy while it polls for work itself
+     * @return stops the agent, and waits without a timeout, because an interrupt would close the file that it uses
      */
     AutoCloseable runOnDemand(final Agent agent, final BooleanSupplier hasWork, final IdleStrategy idle) {
         if (threading.mode() == SchedulerMode.DEDICATED) {
@@ -67,7 +61,7 @@ final class Scheduler {
         };
     }
 
-    /** Starts an agent that finds its work itself, by the clock or at the media driver. @return what ends it */
+    /** Starts an agent that polls for its own work, on a timer or at the media driver. */
     AgentRunner run(final Agent agent, final IdleStrategy idle) {
         return start(agent, new WorkCountIdleStrategy(workCount -> {
             if (workCount > 0) {
@@ -77,7 +71,7 @@ final class Scheduler {
         }));
     }
 
-    /** For an event loop on another owner's thread: returns the agent that its duty cycle has to run. */
+    /** For an event loop on the caller's own thread: returns the agent to call in each of its duty cycles. */
     Agent waker(final Runnable wake) {
         wakeLine = wake;
         return waker;
@@ -100,13 +94,13 @@ final class Scheduler {
     }
 
     private void onError(final Agent agent, final Throwable cause) {
-        // A termination is how the agent ends after the fail-stop was told of it.
+        // A termination exception follows a failure that has already been reported.
         if (!(cause instanceof AgentTerminationException)) {
             failStop.onFailure(agent.roleName(), cause);
         }
     }
 
-    /** Looks for the work of those who sleep. The line's thread, behind the answers of a turn. */
+    /** Wakes the sleeping agents that have work. Runs on the event loop, after a duty cycle's responses. */
     private static final class Waker implements Agent {
         private volatile Sleeper[] sleepers = {};
 

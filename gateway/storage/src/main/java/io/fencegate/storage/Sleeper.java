@@ -6,13 +6,13 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * How an agent waits whose work another thread looks for: as it would by itself while work comes, and then asleep. The other
- * thread asks again and again whether there is work, not whether some has just come, so no call can be missed.
+ * The idle strategy of an agent that another thread wakes. It idles normally while work keeps arriving, and then parks.
+ * The waker's check is level-triggered (is there work?), so no wake-up can be lost.
  *
- * <p>The agent's thread idles; any other one wakes. Neither allocates.
+ * <p>The agent's thread idles, and any other thread wakes it. Neither allocates.
  */
 final class Sleeper implements IdleStrategy {
-    /** Duty cycles without work before it sleeps: work that follows at once costs no system call to wake it. */
+    /** Idle duty cycles before the agent parks, so that work that follows at once needs no system call to wake it. */
     static final int LOOKS_MAX = 32;
 
     private final AtomicReference<Thread> asleep = new AtomicReference<>();
@@ -23,11 +23,11 @@ final class Sleeper implements IdleStrategy {
     private int looks;
 
     /**
-     * Awake.
+     * Creates the strategy.
      *
-     * @param hasWork whether the agent has something to do or to watch; asked by both threads, never waits
-     * @param awake how it waits until it sleeps
-     * @param sleepMaxNs after which it has a duty cycle though nobody woke it, in nanoseconds
+     * @param hasWork whether the agent has work to do or to watch; called by both threads, and must not block
+     * @param awake the idle strategy until the agent parks
+     * @param sleepMaxNs the longest that the agent parks if it is not woken
      */
     Sleeper(final BooleanSupplier hasWork, final IdleStrategy awake, final long sleepMaxNs) {
         this.hasWork = hasWork;
@@ -62,7 +62,7 @@ final class Sleeper implements IdleStrategy {
         awake.reset();
     }
 
-    /** Wakes the agent if it sleeps and has work. @return 1 if so, else 0 */
+    /** Wakes the agent if it is parked and has work. Returns 1 if it did, else 0. */
     int wakeForWork() {
         if (asleep.get() == null || !hasWork.getAsBoolean()) {
             return 0;
@@ -71,7 +71,7 @@ final class Sleeper implements IdleStrategy {
         return 1;
     }
 
-    /** The agent is to end: it wakes, and sleeps no more. */
+    /** Wakes the agent and keeps it from parking again, so that it can stop. */
     void dismiss() {
         isDismissed = true;
         wake();
@@ -83,7 +83,7 @@ final class Sleeper implements IdleStrategy {
 
     private void sleep() {
         asleep.set(Thread.currentThread());
-        // A dismissal is said once: either it sees this thread, or this thread sees it.
+        // stopSleeping() runs only once: either it sees this thread, or this thread sees its flag.
         if (!isDismissed) {
             LockSupport.parkNanos(this, sleepMaxNs);
         }

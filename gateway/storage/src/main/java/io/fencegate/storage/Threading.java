@@ -56,7 +56,7 @@ public record Threading(
             CheckpointAgent.ROLE_NAME,
             KeyAgent.ROLE_NAME);
 
-    /** As often as a full disk is asked for space again. */
+    /** Matches the interval at which allocation is retried on a full disk. */
     private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Threading for shared cores: an idle event loop backs off for up to 1 ms to save CPU time. */

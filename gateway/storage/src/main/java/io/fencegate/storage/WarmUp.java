@@ -117,14 +117,14 @@ public final class WarmUp {
     }
 
     /**
-     * Serves writes for nobody.
+     * Runs the warm-up, and discards its journal.
      *
-     * @param aeronDirectory of the media driver, which runs
-     * @param writes how many
-     * @param freeFloorBytes of the disk with the temporary files that are never taken
-     * @throws UncheckedIOException if there is no space for temporary files: the gateway can start without
-     * @throws io.aeron.exceptions.AeronException if the media driver is not there, or is lost
-     * @throws IllegalStateException if they are not all accepted: an impossible state
+     * @param aeronDirectory the directory of a running media driver
+     * @param writes the number of writes
+     * @param freeFloorBytes the disk reserve to leave free in the temporary directory's file system
+     * @throws UncheckedIOException if there is no space for temporary files; the gateway can start without a warm-up
+     * @throws io.aeron.exceptions.AeronException if the media driver is not running, or is lost
+     * @throws IllegalStateException if a write is refused, which indicates a bug
      */
     public static void run(final String aeronDirectory, final int writes, final long freeFloorBytes) {
         final Path directory = temporary();
@@ -137,12 +137,12 @@ public final class WarmUp {
                         .aeronDirectoryName(aeronDirectory)
                         .useConductorAgentInvoker(true)
                         .errorHandler(RethrowingErrorHandler.INSTANCE))) {
-            // What follows gives up where a killed process holds up the driver; this waits.
+            // The later calls would time out if a killed process has stalled the driver. This one waits for it.
             new PatientDriver(aeron)
                     .addCounter(COUNTER_TYPE_ID, "fencegate warm-up")
                     .close();
             new WarmUp(aeron, journal, fences).serve(writes);
-            // The first one of a gateway would run while it serves.
+            // Otherwise the checkpoint code would first run while the gateway serves.
             JournalCheckpoint.write(directory, freeFloorBytes);
         } finally {
             IoUtil.delete(directory.toFile(), true);
@@ -203,7 +203,7 @@ public final class WarmUp {
     }
 
     private void turn() {
-        // Ends whatever waits here when the driver is lost.
+        // Throws if the driver is lost, which ends any wait here.
         conductor.invoke();
         line.doWork();
         fenceSync.doWork();

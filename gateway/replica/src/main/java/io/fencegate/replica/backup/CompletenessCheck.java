@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Checks that a journal has every write that its gateway has acknowledged. A single gateway's always has. For a member's,
- * the leader names its last record after a barrier, and the check waits until the member has that same record.
+ * Checks that a journal has every write that its gateway has acknowledged. A single gateway's always has. For a
+ * member's, the leader reports its last record after a barrier, and the check waits until the member has that same
+ * record.
  */
 public final class CompletenessCheck {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -20,10 +21,10 @@ public final class CompletenessCheck {
     private CompletenessCheck() {}
 
     /**
-     * What the check has found.
+     * The result of the check.
      *
-     * @param position that a copy must reach to have every acknowledged write
-     * @param doubt why the journal may lack such writes, or nothing if it has them all
+     * @param position the position that a copy must reach to have every acknowledged write
+     * @param doubt why the journal may lack such writes, or empty if it has them all
      */
     public record Result(long position, Optional<String> doubt) {
         private static Result unknown(final String doubt) {
@@ -31,10 +32,10 @@ public final class CompletenessCheck {
         }
 
         /**
-         * Judges a copy made after the check. A member can truncate its journal in between, to apply the log again.
+         * Validates a copy made after the check. A member can truncate its journal in between, to apply the log again.
          *
-         * @param positionLast of the copy
-         * @return why the copy may lack acknowledged writes, or nothing if it has them all
+         * @param positionLast the position of the copy's last record
+         * @return why the copy may lack acknowledged writes, or empty if it has them all
          */
         public Optional<String> doubtAt(final long positionLast) {
             return positionLast < position ? Optional.of(behind(position)) : doubt;

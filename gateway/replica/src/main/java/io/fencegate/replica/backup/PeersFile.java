@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code peers} beside a running member's journal, which tells a backup whom to ask. Its first line has the
- * cluster ID and the member ID, and each further line a member's host and TCP port. A member runs without it too.
+ * The file {@code peers} beside a running member's journal, from which a backup learns the members' addresses. Its
+ * first line has the cluster ID and the member ID, and each further line a member's host and TCP port. A member runs
+ * without it too.
  */
 public final class PeersFile {
     private static final Logger LOGGER = LoggerFactory.getLogger(PeersFile.class);
@@ -23,20 +24,12 @@ public final class PeersFile {
 
     private final Path file;
 
-    /**
-     * Opens nothing.
-     *
-     * @param journal the member's journal directory
-     */
+    /** Locates the file for a journal directory, without opening it. */
     public PeersFile(final Path journal) {
         file = journal.toAbsolutePath().normalize().resolveSibling("peers");
     }
 
-    /**
-     * Replaces the file, or logs why it cannot.
-     *
-     * @param peers of the member
-     */
+    /** Replaces the file, or logs why it cannot. */
     public void write(final Peers peers) {
         final StringBuilder text = new StringBuilder(peers.clusterId() + " " + peers.memberId() + "\n");
         peers.addresses().forEach(address -> text.append(address.getHostString() + " " + address.getPort() + "\n"));
@@ -47,11 +40,6 @@ public final class PeersFile {
         }
     }
 
-    /**
-     * Removes the file.
-     *
-     * @throws IOException if that fails
-     */
     public void delete() throws IOException {
         Files.deleteIfExists(file);
     }

@@ -5,20 +5,16 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a member needs when it leads. It is allocated at start, so that an election cannot fail for lack of memory.
+ * The memory that a member needs when it leads. It is allocated at start, so that an election cannot fail for lack of
+ * it.
  *
  * @param fences the table that includes uncommitted records
- * @param records the buffer of records on their way into the log
+ * @param records the buffer of records that are not yet appended to the log
  */
 public record LeaderMemory(OffHeapFenceTable fences, UnsafeBuffer records) implements AutoCloseable {
     private static final int RECORDS_LENGTH = 2 << 20;
 
-    /**
-     * Allocates the memory.
-     *
-     * @param committed the member's own table
-     * @return the memory, which the caller must close
-     */
+    /** Allocates a table of the same size as the member's own, and the buffer. The caller must close the result. */
     public static LeaderMemory of(final OffHeapFenceTable committed) {
         return new LeaderMemory(
                 committed.newTwin(), new UnsafeBuffer(BufferUtil.allocateDirectAligned(RECORDS_LENGTH, Long.BYTES)));

@@ -13,9 +13,8 @@ import io.fencegate.storage.session.SessionLimits;
 import java.util.function.BooleanSupplier;
 
 /**
- * One period in which a member decides requests. It begins when the member has applied the whole log and nobody else
- * can append to it. When it ends, its uncommitted decisions are simply dropped.
- *
+ * One period in which a member decides requests. It starts when the member has applied the whole log and no other can
+ * append to it. When it ends, its uncommitted decisions are dropped.
  * <pre>
  *   request -> rules() -> flush() -> log -> onApplied() -> onConfirmed() -> response
  * </pre>
@@ -32,19 +31,17 @@ public final class Leadership {
      * The local settings by which a leader decides.
      *
      * @param sealer verifies opens
-     * @param limits of sessions
-     * @param scope the tokens and names that it takes
+     * @param limits the session limits
+     * @param scope the token issuer and the partition that the gateway serves
      */
     public record Settings(Sealer sealer, SessionLimits limits, GatewayScope scope) {}
 
     /**
-     * Begins to lead from the committed state.
+     * Starts to lead from the committed state.
      *
-     * @param state which must end where the log ends
-     * @param memory overwritten
-     * @param settings of this member
+     * @param state the committed state, which must end where the log ends
+     * @param memory overwritten by this period
      * @param responses sends responses; it reads records by the locators of {@code state}'s table
-     * @param tally counts verdicts
      * @param isLowOnSpace whether writes are refused with {@code STORAGE_FULL}
      */
     public Leadership(
@@ -73,12 +70,7 @@ public final class Leadership {
         return batches.hasFullBatch();
     }
 
-    /**
-     * Sends the decided records and requested barriers to the log.
-     *
-     * @param log of this period
-     * @return the number of entries
-     */
+    /** Sends the decided records and requested barriers to the log. Returns the number of entries. */
     public int flush(final LogOutput log) {
         return batches.flush(log, acks.fenceOffsetSynced());
     }
@@ -103,7 +95,7 @@ public final class Leadership {
         return acks.onConfirmed(logPosition);
     }
 
-    /** {@return a barrier that enters the log after this call} */
+    /** Requests a barrier that enters the log after this call, and returns its number. */
     public long requestBarrier() {
         return batches.requestBarrier();
     }

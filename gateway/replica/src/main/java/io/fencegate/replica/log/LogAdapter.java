@@ -25,12 +25,8 @@ public final class LogAdapter {
     private final RecordView record = new RecordView();
 
     /**
-     * Applies one entry.
+     * Applies one entry's records to the state.
      *
-     * @param state that takes its records
-     * @param buffer holds the entry
-     * @param offset of the entry
-     * @param length in bytes
      * @return the last barrier that the entry completes
      * @throws UnfitMemberException if a newer release wrote it
      */

@@ -17,7 +17,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param writerSession the cluster session whose entries count, or {@link #NO_SESSION}
  */
 public record ReplicaSnapshot(LogPoint point, long writerSession) {
-    /** Stands for no session. */
     public static final long NO_SESSION = -1;
 
     /** The state at the start of the log. */
@@ -26,10 +25,6 @@ public record ReplicaSnapshot(LogPoint point, long writerSession) {
     /**
      * Decodes a snapshot.
      *
-     * @param buffer holds it
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return the snapshot
      * @throws io.fencegate.replica.state.UnfitMemberException if a newer release wrote it
      */
     public static ReplicaSnapshot decode(final DirectBuffer buffer, final int offset, final int length) {

@@ -141,7 +141,10 @@ public final class Confirmations implements LongConsumer {
         }
     }
 
-    /** A leader that this member will never join has to step down, or the member would stay out for the whole term. */
+    /**
+     * Reports this member's vote to the leaders that it refused. They must step down, or it would be out for their
+     * whole term.
+     */
     private void answerStaleLeaders(final long nowMs) {
         for (int member = 0; member < peers.length; member++) {
             final long refusedTerm = staleLeaders.takeRefusedTerm(member);

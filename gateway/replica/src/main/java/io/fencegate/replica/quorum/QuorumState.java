@@ -3,7 +3,7 @@ package io.fencegate.replica.quorum;
 import io.fencegate.replica.state.QuorumTracker;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the consensus thread and the service thread tell each other about confirmations. */
+/** The state of the confirmations, shared between the consensus thread and the service thread. */
 public final class QuorumState {
     private final AtomicLong checkedPosition = new AtomicLong();
     private volatile long leadingTerm = QuorumTracker.NO_TERM;
@@ -48,7 +48,7 @@ public final class QuorumState {
         }
     }
 
-    /** {@return the first commit position that this member has heard from its leader, or else the maximum} */
+    /** {@return the first commit position that this member has received from its leader, or else the maximum} */
     public long joinPosition() {
         return joinPosition;
     }

@@ -30,11 +30,7 @@ public final class StaleLeaderFilter implements MessageFilter {
     /** Until the first duty cycle has read the stored vote, every announcement is dropped; the leader repeats it. */
     private volatile long voteTerm = Long.MAX_VALUE;
 
-    /**
-     * Creates a filter that refuses everybody until it knows the vote.
-     *
-     * @param members the size of the cluster
-     */
+    /** Creates a filter, for a cluster of this size, that refuses every leader until it knows the vote. */
     public StaleLeaderFilter(final int members) {
         refusedTerms = new AtomicLongArray(members);
         for (int member = 0; member < members; member++) {

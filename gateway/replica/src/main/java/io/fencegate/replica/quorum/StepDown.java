@@ -8,7 +8,7 @@ import io.aeron.cluster.codecs.RequestVoteEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Makes a leader start an election, as Raft requires once it hears of a later term. Aeron has no call for that, but a
+ * Makes a leader start an election, as Raft requires once it learns of a later term. Aeron has no call for that, but a
  * leader steps down at any vote request for a later term, and an election ignores a member's request to itself.
  *
  * <p>The consensus module's thread.

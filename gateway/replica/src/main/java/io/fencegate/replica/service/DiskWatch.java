@@ -6,7 +6,7 @@ import org.agrona.concurrent.Agent;
 
 /**
  * Notices that a member's disk is nearly full, early enough for the leader to refuse writes before members have to
- * stop. Has a thread of its own; any thread may ask.
+ * stop. Has its own thread; any thread may read the result.
  */
 public final class DiskWatch implements Agent {
     static final long INTERVAL_MS = 50;
@@ -15,11 +15,7 @@ public final class DiskWatch implements Agent {
     private final long freeMin;
     private volatile boolean isLow;
 
-    /**
-     * Creates the agent.
-     *
-     * @param journal as configured by the operator
-     */
+    /** Creates the agent for the journal settings as the operator configured them. */
     public DiskWatch(final JournalConfig journal) {
         directory = journal.directory().toFile();
         freeMin = journal.freeFloorBytes() + journal.segmentLength();
@@ -35,7 +31,7 @@ public final class DiskWatch implements Agent {
                 .withRetained(journal.retainedBytes(), journal.retainedNs());
     }
 
-    /** {@return whether a further segment would cut into the disk reserve} */
+    /** {@return whether a further segment would use part of the disk reserve} */
     public boolean isLow() {
         return isLow;
     }

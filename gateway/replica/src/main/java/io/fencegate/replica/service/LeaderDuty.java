@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
- * Begins and ends this member's periods of leadership, and does the leader's part of each duty cycle.
+ * Starts and ends this member's periods of leadership, and does the leader's part of each duty cycle.
  *
  * <p>An elected member opens a session with the log. Only the newest session's entries count, so when the member
- * applies the opening of its own, it has applied everything that will ever precede its entries. It then
- * sends an empty batch, and serves clients once a majority has confirmed that.
+ * applies the opening of its own, it has applied everything that will ever precede its entries. It then sends an empty
+ * batch, and serves clients once a majority has confirmed that.
  *
  * <p>The service thread, except for the methods of {@link ReplayBounds} and {@link Leader}.
  */
@@ -164,7 +164,7 @@ final class LeaderDuty implements ReplayBounds, Leader {
         return batches;
     }
 
-    /** Where a replay ends is a read like any other, so it waits for a barrier too. */
+    /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */
     private int answerInquiry() {
         final ResourceInquiry inquiry = replica.agents().errands().inquiry();
         if (!inquiry.isAsked()) {

@@ -5,10 +5,10 @@ import io.fencegate.storage.FailStop;
 import io.fencegate.storage.GatewayConfig;
 
 /**
- * What the service shares with the rest of its member.
+ * The objects that the service shares with the rest of its member.
  *
  * @param config the gateway's settings
- * @param quorum what the confirmations have shown
+ * @param quorum the state of the confirmations
  * @param sessions the credentials for the log
  * @param disk watches the free space
  * @param wakeService ends the service thread's sleep

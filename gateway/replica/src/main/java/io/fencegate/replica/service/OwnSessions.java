@@ -19,7 +19,6 @@ public final class OwnSessions implements Authenticator, CredentialsSupplier {
     private final byte[] secret = new byte[SECRET_LENGTH];
     private long admittedSessionId = Long.MIN_VALUE;
 
-    /** Draws the secret. */
     public OwnSessions() {
         new SecureRandom().nextBytes(secret);
     }

@@ -21,7 +21,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 
 /**
- * What a member has open: its journal, its two fence tables, and the gateway's agents.
+ * A member's open resources: its journal, its two fence tables, and the gateway's agents.
  *
  * <p>Opened and used by the service thread, and closed after that thread has ended.
  */

@@ -60,8 +60,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     /**
      * Creates the service; it opens its journal when the cluster starts it.
      *
-     * @param parts shared with the rest of the member
-     * @param peers asked once the member belongs to a cluster
+     * @param peers called once the member belongs to a cluster
      * @param start how to obtain the journal
      * @param progress receives one-line notices
      */
@@ -215,7 +214,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     /** Lets a follower confirm, once it knows that both its log and its journal are the leader's. */
     private void reportChecked() {
         if (!hasCaughtUp && cluster.logPosition() >= parts.quorum().joinPosition()) {
-            // The journal was opened before the leader named that position, so the log has now delivered all of it.
+            // The journal was opened before the leader reported that position, so the log has now delivered all of it.
             replica.state().checkEndsWithLog();
             hasCaughtUp = true;
         }

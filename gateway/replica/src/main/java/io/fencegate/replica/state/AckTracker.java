@@ -3,8 +3,8 @@ package io.fencegate.replica.state;
 import io.fencegate.storage.flow.SyncProgress;
 
 /**
- * What the leader may acknowledge: the batches that it has applied and that a majority has confirmed. To the fencing
- * rules this looks like a disk that has synced up to a position.
+ * Tracks the batches that the leader may acknowledge: those that it has applied and a majority has confirmed. To the
+ * fencing rules this looks like a disk that has synced up to a position.
  *
  * <p>The service thread; does not allocate.
  */
@@ -55,7 +55,7 @@ public final class AckTracker implements SyncProgress {
 
     @Override
     public void want(final long wanted) {
-        // Every batch is replicated without being asked for.
+        // Every batch is replicated anyway.
     }
 
     @Override

@@ -30,11 +30,8 @@ public final class LeaderRules implements GatewayRules {
      * Creates the rules for one period of leadership.
      *
      * @param parts a copy of the committed table, with {@code proposals} as recorder and an {@link AckTracker}
-     * @param proposals takes records and barriers
      * @param committed the table of the member's journal
-     * @param limits of sessions
-     * @param responses sends what may be sent
-     * @param tally counts verdicts
+     * @param responses sends the responses that are ready
      */
     public LeaderRules(
             final LawParts parts,

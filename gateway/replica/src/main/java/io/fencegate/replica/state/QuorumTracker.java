@@ -12,7 +12,6 @@ import java.util.Arrays;
  * <p>One thread; does not allocate.
  */
 public final class QuorumTracker {
-    /** Stands for no term. */
     public static final long NO_TERM = -1;
 
     private final int memberId;

@@ -1,8 +1,8 @@
 package io.fencegate.replica.state;
 
 /**
- * When a member may give up its Raft log. It stops first and asks afterwards, so of two members that decide at the same
- * time, at least one sees that the other is down. A majority therefore always keeps its log.
+ * Decides when a member may give up its Raft log. It stops first and queries its peers afterwards, so of two members
+ * that decide at the same time, at least one sees that the other is down. A majority therefore always keeps its log.
  */
 public final class SetAsideRule {
     private SetAsideRule() {}

@@ -4,11 +4,6 @@ package io.fencegate.replica.state;
 public final class UnfitMemberException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message what differs, and what the operator should do
-     */
     public UnfitMemberException(final String message) {
         super(message);
     }

@@ -26,7 +26,7 @@ final class JournalReceiver implements AutoCloseable {
     private DataInputStream in;
     private DataOutputStream out;
 
-    /** What a peer has: a position, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
+    /** A peer's first response: its last position, {@link Transfer#NO_JOURNAL} or {@link Transfer#UNAVAILABLE}. */
     record Greeting(long position, boolean isLeader) {
         static final Greeting UNREACHABLE = new Greeting(Transfer.UNAVAILABLE, false);
     }

@@ -81,14 +81,7 @@ public final class JournalSeeding implements AutoCloseable {
         }
     }
 
-    /**
-     * Prepares; opens nothing.
-     *
-     * @param config of the member's journal
-     * @param peers the cluster
-     * @param start the options of the member's start
-     * @param progress receives one-line notices
-     */
+    /** Creates the seeding without opening anything. {@code progress} receives one-line notices. */
     public JournalSeeding(
             final JournalConfig config, final Peers peers, final Start start, final Consumer<String> progress) {
         this.config = config;
@@ -103,9 +96,8 @@ public final class JournalSeeding implements AutoCloseable {
     /**
      * Opens the journal, and waits for a peer's copy if necessary.
      *
-     * @param positionMin that the journal must reach
-     * @param handlers supplies one for each journal that is opened; the last one counts
-     * @return the journal
+     * @param positionMin the position that the journal must reach
+     * @param handlers supplies a recovery handler for each journal that is opened; the last is the returned journal's
      * @throws UnfitMemberException if the directory holds something else, or a new journal lacks its floor
      * @throws ScopeMismatchException if the peer to copy from is another partition's
      * @throws CancellationException if this is closed meanwhile
@@ -268,7 +260,7 @@ public final class JournalSeeding implements AutoCloseable {
         }
     }
 
-    /** In a directory of its own, so that an interrupted first start leaves no sign of a history. */
+    /** Uses a temporary directory, so that an interrupted first start leaves no sign of a history. */
     private void create() {
         final Path draft = JournalDirectory.fresh(files.journal());
         IoUtil.delete(draft.toFile(), false);

@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 
-/** Sends a {@link LiveCopy} of a journal that is being written, beside checkpoints and retention. */
+/** Sends a {@link LiveCopy} of a journal while it is being written, checkpointed and trimmed. */
 final class JournalSender implements LiveCopy.Target {
     private static final int DOCUMENT_LENGTH_MASK = 0x3FFF_FFFF;
 

@@ -3,7 +3,7 @@ package io.fencegate.replica.transfer;
 import io.fencegate.replica.state.LogPoint;
 import java.util.concurrent.Future;
 
-/** What peers may ask about a member's leadership. Any thread. */
+/** A member's leadership, as its peers can query it. Any thread. */
 public interface Leader {
     /** {@return whether the member decides requests, which may be out of date during a partition} */
     boolean isServing();

@@ -51,10 +51,11 @@ public record MemberJournalFiles(Path journal) {
     }
 
     /**
-     * Makes a complete directory the journal. An existing one takes the place of the journal given up before.
+     * Makes a complete directory the journal. An existing journal is moved to {@link #damaged()}, replacing what is
+     * there.
      *
      * @param complete a verified sibling of the journal directory
-     * @param role to store in it first
+     * @param role the role to store in it first
      */
     public void install(final Path complete, final JournalRole role) {
         role.store(complete);
@@ -93,7 +94,7 @@ public record MemberJournalFiles(Path journal) {
     }
 
     /**
-     * Takes back a journal that an earlier release gave up without a replacement, if it verifies and is long enough.
+     * Restores a journal that an earlier release gave up without a replacement, if it verifies and is long enough.
      * Returns whether it did.
      */
     boolean tryTakeBack(final JournalRole role, final long positionMin) {

@@ -10,23 +10,23 @@ import io.fencegate.storage.line.ReadPosition;
 import io.fencegate.storage.session.LoginAttempt;
 
 /**
- * One client on its way to the line: its answers' publication is asked for, made, and connected, and where clients must log
- * in, it does; without waiting.
+ * A client that is being admitted: its response publication is added and connected, and the client logs in if that is
+ * required. No step blocks.
  *
  * <p>The admission agent's thread.
  */
 final class Admission {
-    /** How far it has come. */
+    /** The steps of an admission. */
     enum State {
-        /** The media driver makes the publication. */
+        /** The media driver is adding the response publication. */
         ADDING,
-        /** The client does not listen to it yet. */
+        /** The publication is not connected yet. */
         CONNECTING,
-        /** It has not shown who it is. */
+        /** The client has not completed its login. */
         LOGGING_IN,
-        /** The line may have it. */
+        /** The client can be handed to the agent that serves it. */
         ADMITTED,
-        /** The client asked for no answers, did not log in, left, or took too long. */
+        /** The client has no response channel, failed to log in, disconnected or timed out. */
         FAILED
     }
 
@@ -56,12 +56,7 @@ final class Admission {
         answersId = aeron.asyncAddExclusivePublication(answersChannel, entrance.answersStreamId());
     }
 
-    /**
-     * Goes on as far as it goes.
-     *
-     * @param nowNs of the deadline's clock
-     * @return where it stands now
-     */
+    /** Advances as far as possible, and returns the new state. */
     State poll(final long nowNs) {
         if (state == State.ADDING) {
             add();
@@ -100,22 +95,21 @@ final class Admission {
         }
     }
 
-    /** Why it failed. */
+    /** Returns why the admission failed. */
     String reason() {
         return login == null ? "the client is not receiving responses" : "the client did not log in";
     }
 
-    /** With what the names begin that the client may use, once it is admitted. */
+    /** Returns the prefix of the names that the admitted client may use. */
     NamePrefix prefix() {
         return login == null ? NamePrefix.NONE : login.prefix();
     }
 
-    /** Who logged in, once the client is admitted. */
     Principal principal() {
         return login == null ? Principal.ANONYMOUS : login.principal();
     }
 
-    /** Gives up what was asked for. */
+    /** Closes the response publication, or cancels its registration. */
     void abandon() {
         if (answers != null) {
             answers.close();
@@ -132,12 +126,12 @@ final class Admission {
         return requests;
     }
 
-    /** The way for the answers. @return null as long as there is none */
+    /** Returns the response publication, or null until it is added. */
     ExclusivePublication answers() {
         return answers;
     }
 
-    /** How far the client has read its answers. @return null as long as there is no way for them */
+    /** Returns the client's position in its responses, or null until the publication is added. */
     ReadPosition read() {
         return read;
     }

@@ -25,21 +25,21 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Brings clients to the line, or to the agent that replays, and takes them back. It runs the Aeron client's conductor too:
- * mapping log buffers, talking to the media driver and waiting for the conductor's lock happen here, never on the line.
+ * Accepts clients, hands them to the event loop or the replay agent, and disconnects them when their sessions end. It
+ * also runs the Aeron client's conductor, so the event loop never maps log buffers, calls the media driver or waits for
+ * the conductor's lock.
  *
- * <p>A thread of its own.
+ * <p>Has its own thread.
  */
 public final class AdmissionAgent implements Agent {
-    /** Name of the agent that admits clients and its thread. */
     public static final String ROLE_NAME = "gate-admission";
 
-    /** Words of the media driver that are heard in one turn: it waits for nobody, and whoever falls behind is cut off. */
+    /** High, because the driver's broadcast does not wait, and disconnects a client that falls behind. */
     private static final int WORDS_PER_TURN = 1_000;
 
     private static final int REJECTIONS_PER_TURN = 4;
 
-    /** Clients above the limit of sessions that get as far as an answer which says so. */
+    /** Clients above the session limit that are still admitted, in order to receive {@code SESSION_LIMIT}. */
     static final int REFUSED_CHANNELS_MAX = 16;
 
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -59,19 +59,15 @@ public final class AdmissionAgent implements Agent {
     private final CompletableFuture<Void> listening = new CompletableFuture<>();
     private volatile boolean listenAsked;
 
-    /** A client that is not let in. */
+    /** A client that is to be disconnected without being admitted. */
     private record Rejection(Image image, String reason) {}
 
     /**
-     * Nobody can come yet.
+     * Creates the agent. Clients cannot connect until {@link #listen()}.
      *
-     * @param aeron client whose conductor is invoked here
-     * @param endpoints where clients come
-     * @param limits of sessions
-     * @param line takes clients that write and read, {@link #channelsMax} of them
-     * @param replays takes clients that have records replayed
-     * @param logins of clients, where they must log in
-     * @param clock that only rises
+     * @param aeron the client whose conductor this agent invokes
+     * @param line takes the clients that write and read, up to {@link #channelsMax}
+     * @param replays takes the clients that request a replay
      */
     public AdmissionAgent(
             final Aeron aeron,
@@ -93,20 +89,15 @@ public final class AdmissionAgent implements Agent {
         inUse = new ImagesInUse(aeron.context().nanoClock());
     }
 
-    /**
-     * Clients that the line may have at a time: sessions, and some more that are told that there is no room.
-     *
-     * @param limits of sessions
-     * @return count
-     */
+    /** Returns how many clients the event loop may have at once: the sessions, and a few that it refuses. */
     public static int channelsMax(final SessionLimits limits) {
         return limits.sessionsMax() + REFUSED_CHANNELS_MAX;
     }
 
     /**
-     * Lets clients come from now on. Any thread, once.
+     * Opens the endpoints. Any thread may call this, once.
      *
-     * @return done when the gateway listens, or failed with what Aeron says of an endpoint
+     * @return completes when the gateway listens, or fails with Aeron's error for an endpoint
      */
     public Future<Void> listen() {
         listenAsked = true;
@@ -146,7 +137,7 @@ public final class AdmissionAgent implements Agent {
         return words;
     }
 
-    /** The driver answers when it comes to that: nobody waits here, for a process that was killed may hold it up. */
+    /** Subscribes asynchronously, because a killed process may have stalled the driver. */
     private int beginListening() {
         if (!listenAsked || listening.isDone()) {
             return 0;
@@ -176,7 +167,7 @@ public final class AdmissionAgent implements Agent {
 
     private void askFor(final String channel) {
         for (final Entrance entrance : entrances) {
-            // Called back inside conductor.invoke(), where nothing may be asked of Aeron.
+            // The callbacks run inside conductor.invoke(), where Aeron must not be called.
             subscriptionsAsked.addLong(aeron.asyncAddSubscription(
                     channel, entrance.requestsStreamId(), arrivals::add, inUse::onUnavailable));
         }
@@ -203,7 +194,7 @@ public final class AdmissionAgent implements Agent {
         return count;
     }
 
-    /** The driver is waited for at each: who is let in does not wait behind a crowd that is not. */
+    /** Each rejection waits for the driver, so they are limited: a flood of them must not delay admissions. */
     private int rejectSome() {
         int count = 0;
         while (count < REJECTIONS_PER_TURN && !rejections.isEmpty()) {
@@ -269,10 +260,10 @@ public final class AdmissionAgent implements Agent {
         for (ClientChannel channel = entrance.pollLeft(); channel != null; channel = entrance.pollLeft()) {
             inUse.remove(channel.requests());
             if (channel.end() == SessionEnd.GATEWAY_CLOSED) {
-                // The driver sends them all away when this gateway is gone: to ask it for each would take long.
+                // The driver disconnects all clients when the gateway is gone. Rejecting each would be slow.
                 channel.answers().close();
             } else {
-                // Whose answers were blocked has had that time.
+                // A client whose responses were blocked has already used up the timeout.
                 final long patienceNs = channel.end() == SessionEnd.ANSWERS_BLOCKED ? 0 : limits.answerTimeoutNs();
                 farewells.add(channel.answers(), channel.read(), entrance, patienceNs, clock.nanoTime());
                 reject(channel.requests(), channel.end().name());
@@ -289,15 +280,15 @@ public final class AdmissionAgent implements Agent {
         try {
             requests.reject(reason);
         } catch (final RegistrationException gone) {
-            // The client was faster: the driver knows its image no more, and tells so in a moment.
+            // The client disconnected first. The driver has removed the image, and will report that shortly.
             return;
         } catch (final DriverTimeoutException late) {
-            // A driver that lives does it as soon as it goes on.
+            // A live driver will process the command when it resumes.
             if (!isDriverAlive()) {
                 throw late;
             }
         } catch (final AeronException other) {
-            // Heard while the answer was waited for.
+            // The conductor may raise an unrelated error while this call waits for the driver.
             if (!ConductorErrors.isClientGone(other)) {
                 throw other;
             }

@@ -5,8 +5,8 @@ import org.agrona.ErrorHandler;
 import org.agrona.LangUtil;
 
 /**
- * What the conductor of the gateway's Aeron client meets ends the gateway, but for one thing: a client that came and went before
- * this process heard of it, and whose log is removed by now. Then there is nobody to admit.
+ * Makes every error of the gateway's Aeron conductor fatal, except one: a missing log file. That means that a client
+ * connected and left before this process noticed it, so there is nothing to admit.
  *
  * <p>Any thread.
  */

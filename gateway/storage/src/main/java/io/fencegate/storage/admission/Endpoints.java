@@ -15,10 +15,10 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     /** The Aeron channel for session and replay requests over shared memory. */
     public static final String IPC_REQUESTS = "aeron:ipc";
 
-    /** A term of the answers' log, in bytes: its eighth is the longest message. */
+    /** In bytes. Aeron limits a message to an eighth of a term. */
     static final int ANSWERS_TERM_LENGTH = 1 << 20;
 
-    /** The longest term of a client's requests over UDP, in bytes: their log is made on this machine, and is three times as long. */
+    /** In bytes. The gateway's host allocates three such terms for each UDP client's requests. */
     static final int UDP_TERM_LENGTH_MAX = 16 << 20;
 
     private static final String ANSWERS_OPTIONS = "|term-length=" + ANSWERS_TERM_LENGTH + "|response-correlation-id=";
@@ -53,7 +53,6 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
         return new Endpoints(true, null, null);
     }
 
-    /** Whether clients may come over UDP. @return true if there are endpoints for it */
     boolean isUdp() {
         return udpRequests != null;
     }
@@ -68,23 +67,17 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
         return Aeron.Configuration.preTouchMappedMemory() && !isUdp();
     }
 
-    /** Channel of requests over UDP. A client says how long its log is: it takes no more than is sent. @return for Aeron */
+    /** The log is sparse because the client chooses its length: it then uses only the memory that is written. */
     String udpRequestsChannel() {
         return "aeron:udp?sparse=true|endpoint=" + udpRequests;
     }
 
-    /** Whether a log of requests is not too long. Over IPC it is the client's own. */
+    /** Checks the term length of a request log. An IPC log belongs to the client, and has no limit. */
     static boolean isTaken(final String channel, final int termLength) {
         return channel.equals(IPC_REQUESTS) || termLength <= UDP_TERM_LENGTH_MAX;
     }
 
-    /**
-     * Channel of one client's answers.
-     *
-     * @param isIpcClient whether its requests come over shared memory
-     * @param imageCorrelationId of its requests
-     * @return as Aeron writes it
-     */
+    /** Returns the response channel of the client whose request image has this correlation ID. */
     String answersChannel(final boolean isIpcClient, final long imageCorrelationId) {
         final String way = isIpcClient
                 ? "aeron:ipc?control-mode=response"

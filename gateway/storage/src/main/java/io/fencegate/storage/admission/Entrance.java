@@ -6,7 +6,7 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
 
 /**
- * One kind of clients: by which streams they come, how many there are, and who takes them.
+ * The streams of one kind of client (sessions or replays), the count of such clients, and the handover to their agent.
  *
  * <p>The admission agent's thread.
  */
@@ -17,14 +17,6 @@ final class Entrance {
     private final SessionLimits limits;
     private int clients;
 
-    /**
-     * Nobody has come.
-     *
-     * @param requestsStreamId by which they come
-     * @param answersStreamId by which they are answered
-     * @param handover to who takes them
-     * @param limits of their sessions
-     */
     Entrance(
             final int requestsStreamId,
             final int answersStreamId,
@@ -44,7 +36,7 @@ final class Entrance {
         return answersStreamId;
     }
 
-    /** A client comes; false if there are as many as may be. */
+    /** Reserves a slot for a new client. Returns false if none is free. */
     boolean enter() {
         if (clients == handover.channelsMax()) {
             return false;
@@ -53,18 +45,18 @@ final class Entrance {
         return true;
     }
 
-    /** A client that came is gone. */
+    /** Releases a client's slot. */
     void leave() {
         clients--;
     }
 
-    /** A client has a way for its answers, and has logged in where it must. */
+    /** Creates the session of a client that is connected and logged in, and hands it to its agent. */
     void admit(final Admission admission, final long nowNs) {
         final Session session = new Session(limits, nowNs, admission.prefix(), admission.principal());
         handover.admit(new ClientChannel(admission.requests(), admission.answers(), session, admission.read()));
     }
 
-    /** A client whose session is over, and which has not {@linkplain #leave left} yet; null if there is none. */
+    /** Returns a client whose session has ended, or null. It holds its slot until {@link #leave}. */
     ClientChannel pollLeft() {
         return handover.pollLeft();
     }

@@ -6,17 +6,18 @@ import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 
 /**
- * Clients that have left, or were sent away, and have not read yet what was said last. The media driver keeps the log of a
- * publication that is closed for as long as its reader does not read it; so who takes nothing for a while loses the rest, and
- * keeps its place among those that may come until then: who comes and goes without reading takes no more of the driver's memory
- * than who stays.
+ * Closes the response publications of disconnected clients once they have read their last responses.
+ *
+ * <p>The media driver keeps a closed publication's log until its reader has drained it. So the publication of a client
+ * that stops reading is revoked after a timeout, and the client holds its slot until then. Clients that reconnect
+ * without reading thus use no more of the driver's memory than those that stay.
  *
  * <p>The admission agent's thread.
  */
 final class Farewells implements AutoCloseable {
     private final ArrayList<Farewell> farewells = new ArrayList<>();
 
-    /** One client. */
+    /** One client's publication, and its progress in reading it. */
     private static final class Farewell {
         private final ExclusivePublication answers;
         private final Entrance entrance;
@@ -40,13 +41,10 @@ final class Farewells implements AutoCloseable {
     }
 
     /**
-     * A client goes: its answers are closed once it has read them.
+     * Schedules a publication to be closed.
      *
-     * @param answers to the client
-     * @param read how far it has read them
-     * @param entrance by which it came
-     * @param patienceNs for how long it may take nothing, in nanoseconds
-     * @param nowNs of a clock that only rises
+     * @param entrance where the client's slot is released
+     * @param patienceNs how long the client may read nothing before the rest is discarded
      */
     void add(
             final ExclusivePublication answers,
@@ -57,7 +55,7 @@ final class Farewells implements AutoCloseable {
         farewells.add(new Farewell(answers, entrance, read, patienceNs, nowNs));
     }
 
-    /** Lets those go that have read everything, or had time enough. @return how many went */
+    /** Closes the publications that are drained or have timed out, and returns their number. */
     int poll(final long nowNs) {
         int work = 0;
         for (int i = farewells.size() - 1; i >= 0; i--) {
@@ -85,7 +83,7 @@ final class Farewells implements AutoCloseable {
         return position >= farewell.answers.position();
     }
 
-    /** Nobody is waited for any more. */
+    /** Closes all publications without waiting. */
     @Override
     public void close() {
         farewells.forEach(farewell -> farewell.answers.close());

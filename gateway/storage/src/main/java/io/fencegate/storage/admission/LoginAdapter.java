@@ -19,7 +19,7 @@ import io.fencegate.storage.session.LoginAttempt;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads the login of one client, a message at a time: what follows it is for whoever serves the client.
+ * Reads one client's login a message at a time, so that later requests remain for the agent that serves the client.
  *
  * <p>The admission agent's thread.
  */
@@ -40,7 +40,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
         this.requests = FrameReader.of(requests, this, () -> refuse(attempt.onOther(), 0));
     }
 
-    /** Goes on by a message at most; returns how far the login has come that the client knows of. */
+    /** Handles at most one message. Returns only a state whose response has been sent. */
     LoginAttempt.State poll() {
         if (!publisher.flush()) {
             return LoginAttempt.State.AWAITED;
@@ -95,7 +95,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
         logins.onRefused(verdict);
     }
 
-    /** Template of a message of this schema and version; 0 if it is none. */
+    /** Returns the message's template ID, or 0 if its schema or version is unknown. */
     private int templateId(final DirectBuffer buffer, final int offset, final int length) {
         if (length < WireLimits.HEADER_LENGTH) {
             return 0;
@@ -106,7 +106,9 @@ final class LoginAdapter implements ControlledFragmentHandler {
         return isKnown ? header.templateId() : 0;
     }
 
-    /** The only part of a login's message; empty, which proves nothing, unless every length is as it must be. */
+    /**
+     * Returns a login message's only field. If any length is wrong it returns an empty array, which fails the login.
+     */
     private byte[] part(final DirectBuffer buffer, final int offset, final int length) {
         final int partLength = length - PART_OFFSET;
         final boolean isReadable = header.blockLength() == LoginDecoder.BLOCK_LENGTH
@@ -121,12 +123,11 @@ final class LoginAdapter implements ControlledFragmentHandler {
         return part;
     }
 
-    /** With what the names begin that the client may use, once it is let in. */
+    /** Returns the prefix of the names that the client may use after its login. */
     NamePrefix prefix() {
         return attempt.prefix();
     }
 
-    /** Who logged in, once the client is let in. */
     Principal principal() {
         return attempt.principal();
     }

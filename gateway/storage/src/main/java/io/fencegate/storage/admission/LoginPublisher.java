@@ -10,7 +10,7 @@ import io.fencegate.storage.line.AnswerKeeper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes what a client that logs in is told, a message at a time, and keeps it until it gets through.
+ * Encodes the responses to a login one at a time, and keeps each until it is sent.
  *
  * <p>The admission agent's thread.
  */
@@ -26,7 +26,7 @@ final class LoginPublisher {
         message = keeper.message();
     }
 
-    /** Sends what was put; false while it does not get through, and nothing else may be put. */
+    /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     boolean flush() {
         return keeper.flush();
     }

@@ -7,7 +7,7 @@ import io.fencegate.storage.line.GatewayCounters;
 import java.security.SecureRandom;
 
 /**
- * What logins have in common: whom to let in, chance, and the count of who was refused.
+ * What all logins share: the credentials, the source of nonces, and the refusal counters.
  *
  * <p>The admission agent's thread.
  */
@@ -16,18 +16,13 @@ public final class Logins {
     private final Credentials credentials;
     private final GatewayCounters counters;
 
-    /**
-     * Nobody has logged in.
-     *
-     * @param credentials without any principal everybody is let in, and nobody logs in
-     * @param counters of refusals
-     */
+    /** If {@code credentials} has no principal, every client is admitted without a login. */
     public Logins(final Credentials credentials, final GatewayCounters counters) {
         this.credentials = credentials;
         this.counters = counters;
     }
 
-    /** Whether clients must log in. It does not change while a gateway runs. */
+    /** Returns whether clients must log in, which does not change while a gateway runs. */
     boolean areRequired() {
         return !credentials.book().isEmpty();
     }
@@ -42,7 +37,7 @@ public final class Logins {
         return nonce;
     }
 
-    /** A client came, and there are as many as there may be. */
+    /** Counts a client that was rejected because no slot was free. */
     void onNoRoom() {
         counters.countClientRefused(Verdict.SESSION_LIMIT);
     }

@@ -2,22 +2,18 @@ package io.fencegate.storage.durability;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How far the line has appended to the journal: published by the line's thread, read by the sync agent's. */
+/** The journal position that should be synced. The event loop publishes it, and the sync agent reads it. */
 public final class AppendedPosition {
     private final AtomicLong position = new AtomicLong();
 
-    /**
-     * The line's thread.
-     *
-     * @param appended position of the last record
-     */
+    /** Publishes the position of the last appended record. Event loop only. */
     public void publish(final long appended) {
         if (appended != position.getPlain()) {
             position.setRelease(appended);
         }
     }
 
-    /** Any thread. @return position of the last record that the line told of */
+    /** Returns the position that was last published. Any thread. */
     public long get() {
         return position.getAcquire();
     }

@@ -18,19 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a checkpoint now and then, so that a start replays little however long the journal is. It reads what is on disk
- * as any other process could, and never waits for the line or keeps it waiting. Without space, or files that may be
- * opened, the older checkpoint counts, and it tries again later; damage that would stop the next start ends the gateway.
- * Behind a checkpoint it removes old history, where the journal is not to grow for ever. An interrupt ends what it is doing: the
- * older checkpoint counts.
+ * Writes periodic checkpoints, so that recovery replays few records however long the journal is, and applies retention
+ * after each. It reads the journal's files as another process would, so it never blocks the event loop or waits for it.
  *
- * <p>Always has a thread of its own.
+ * <p>If it runs out of space or cannot open a file, the previous checkpoint stays and it retries later. Damage that
+ * would fail the next start stops the gateway. An interrupt aborts the work in progress, and the previous checkpoint
+ * stays.
+ *
+ * <p>Has its own thread.
  */
 public final class CheckpointAgent implements Agent {
-    /** Name of the agent that writes checkpoints and its thread. */
     public static final String ROLE_NAME = "gate-checkpoint";
 
-    /** How long its thread sleeps between two looks, in milliseconds. */
+    /** The pause between idle duty cycles. */
     public static final long IDLE_MS = 20;
 
     private static final long REST_US = 200;
@@ -44,10 +44,14 @@ public final class CheckpointAgent implements Agent {
     /** At this multiple of that backlog the agent stops resting, so that a fast writer does not outrun it. */
     private static final int HURRY_FACTOR = 4;
 
-    /** By which part of what is retained the journal may grow before a checkpoint lets older history go. */
+    /**
+     * A checkpoint is due after an eighth of the retained bytes or time, so that retention can remove older history.
+     */
     private static final int GROWTH_SHARE = 8;
 
-    /** History that is read and removed in one duty cycle, in bytes: whoever ends the gateway waits for it. */
+    /**
+     * The bytes of history that one duty cycle reads and removes. Bounded, because closing the gateway waits for it.
+     */
     private static final long TRIM_LENGTH = 256L << 20;
 
     private final Journal journal;
@@ -66,13 +70,10 @@ public final class CheckpointAgent implements Agent {
     private long writtenNs;
 
     /**
-     * Writes checkpoints of one journal.
+     * Creates the agent.
      *
-     * @param journal that is being written
-     * @param config of the journal
-     * @param onMissed told of every checkpoint that could not be written for now
-     * @param errors told of why, and of history that could not be removed
-     * @param clock that only rises
+     * @param onMissed called for each checkpoint that failed and is postponed
+     * @param errors receives the causes of failed checkpoints and of failed retention
      */
     public CheckpointAgent(
             final Journal journal,
@@ -116,7 +117,7 @@ public final class CheckpointAgent implements Agent {
             return writeCheckpoint(nowNs);
         }
         if (isTrimming) {
-            // There may be hours of it: checkpoints go on meanwhile.
+            // Retention may take hours, so checkpoints continue between its steps.
             isTrimming = trim();
             return 1;
         }
@@ -159,13 +160,13 @@ public final class CheckpointAgent implements Agent {
             }
             isMissed = true;
         }
-        // Also behind the older one: that may give back the space which the next one needs.
+        // Also after a failed checkpoint: retention may free the space that the next one needs.
         isTrimming = config.isTrimmed();
         triedNs = clock.nanoTime();
         return 1;
     }
 
-    /** Whether so much was written, or so much time has gone by, that older history may have to go. */
+    /** Returns whether enough was written, or enough time has passed, that retention may have history to remove. */
     private boolean isGrown(final long nowNs) {
         final int segments = journal.segment() - segmentLast;
         return segments > 0 && segments * config.segmentLength() >= config.retainedBytes() / GROWTH_SHARE
@@ -173,12 +174,14 @@ public final class CheckpointAgent implements Agent {
                 || isSpaceWanted();
     }
 
-    /** Whether the disk is full, and retention may change that: a checkpoint is small, and lets much go. */
+    /**
+     * Returns whether the disk is full and retention could help. A small checkpoint can let it remove many segments.
+     */
     private boolean isSpaceWanted() {
         return config.isTrimmed() && journal.isDiskFull();
     }
 
-    /** Removes a part of the old history; false if there is no more. */
+    /** Removes some old history. Returns false if there is no more. */
     private boolean trim() {
         try {
             final JournalRetention retention = new JournalRetention(config.directory());
@@ -198,7 +201,7 @@ public final class CheckpointAgent implements Agent {
                 return false;
             }
             errors.onError(e);
-            // What is damaged there no start reads: the gateway serves on, and an operator has the evidence.
+            // Recovery does not read that history, so keep serving, and leave the files for the operator to inspect.
             LOGGER.warn("retention failed to remove old history: directory={}", config.directory(), e);
             return false;
         }

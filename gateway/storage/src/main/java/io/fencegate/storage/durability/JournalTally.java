@@ -1,14 +1,14 @@
 package io.fencegate.storage.durability;
 
-/** Is told now and then how the journal stands, so that others can see it. Segment agent's thread. */
+/** Receives the journal's state periodically, to publish it in counters. Called by the segment agent's thread. */
 public interface JournalTally {
     /**
-     * Everything at one moment.
+     * Reports the journal's state.
      *
-     * @param position of the last record
-     * @param syncedPosition highest one known to be on disk
-     * @param segment that is being written, from 1 in each generation
-     * @param reserveLength that writes may still take in the segments that are there, in bytes
+     * @param position the position of the last record
+     * @param syncedPosition the highest position known to be on disk
+     * @param segment the segment being written, counted from 1 in each generation
+     * @param reserveLength the bytes left for writes in the allocated segments
      * @param isDiskFull whether there is no space for the next segment
      */
     void journal(long position, long syncedPosition, int segment, long reserveLength, boolean isDiskFull);

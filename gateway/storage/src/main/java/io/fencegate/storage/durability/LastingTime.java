@@ -3,10 +3,11 @@ package io.fencegate.storage.durability;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wall clock as retention believes it. One that was set ahead by mistake would make all history old, and what is removed does
- * not come back when the clock does: so a step ahead counts once it has lasted for as long as history is kept, or for a day.
+ * The wall clock for retention, which ignores forward steps at first. A clock set ahead by mistake would expire all
+ * history irreversibly. So a step of over a minute counts only once it has lasted for the retention period or a day,
+ * whichever is shorter.
  *
- * <p>One thread; times are arguments, in nanoseconds.
+ * <p>One thread. Times are passed in, in nanoseconds.
  */
 final class LastingTime {
     private static final long DOUBT_MAX_NS = TimeUnit.DAYS.toNanos(1);
@@ -18,18 +19,18 @@ final class LastingTime {
     private boolean isDoubted;
 
     /**
-     * Believes the clock as it was.
+     * Creates the clock.
      *
-     * @param wallNs since 1970, no later than what is beyond doubt
-     * @param steadyNs of a clock that only rises
-     * @param retainedNs how long history is kept
+     * @param wallNs an epoch time that is known not to be in the future
+     * @param steadyNs the monotonic clock's time
+     * @param retainedNs the retention period
      */
     LastingTime(final long wallNs, final long steadyNs, final long retainedNs) {
         believedNs = wallNs - steadyNs;
         doubtNs = Math.min(retainedNs, DOUBT_MAX_NS);
     }
 
-    /** What time it is, at the latest: since 1970. */
+    /** Returns the epoch time without any forward step that is not trusted yet. */
     long at(final long wallNs, final long steadyNs) {
         final long toldNs = wallNs - steadyNs;
         if (toldNs - believedNs <= STEP_NS) {

@@ -5,27 +5,21 @@ import io.fencegate.journal.disk.Background;
 import org.agrona.concurrent.Agent;
 
 /**
- * Seals the segments of the journal that the line has left: a sync of up to a whole segment, for which neither the line's next
- * space nor an answer may wait.
+ * Syncs and closes the segments that the event loop has filled. That can take as long as writing a whole segment, and
+ * must delay neither the next segment's allocation nor a response.
  *
- * <p>Always has a thread of its own.
+ * <p>Has its own thread.
  */
 public final class SealingAgent implements Agent {
-    /** Name of the agent that seals segments and its thread. */
     public static final String ROLE_NAME = "gate-sealing";
 
-    /** How long its thread sleeps when there is nothing to do, in milliseconds. */
+    /** The pause between idle duty cycles. */
     public static final long IDLE_MS = 10;
 
     private static final long REST_US = 500;
 
     private final Journal journal;
 
-    /**
-     * Seals the segments of one journal.
-     *
-     * @param journal whose segments are left one by one
-     */
     public SealingAgent(final Journal journal) {
         this.journal = journal;
     }

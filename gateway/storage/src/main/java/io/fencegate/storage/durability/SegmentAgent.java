@@ -6,16 +6,15 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Keeps the journal's space ahead of the line: prepares the next segment while the current one is written, and touches pages
- * before the line does. A full disk is no error here.
+ * Allocates the next segment while the current one is written, pre-touches pages ahead of the event loop, and publishes
+ * the journal's counters. A full disk is not an error here.
  *
- * <p>Always has a thread of its own.
+ * <p>Has its own thread.
  */
 public final class SegmentAgent implements Agent {
-    /** Name of the agent that prepares segments and its thread. */
     public static final String ROLE_NAME = "gate-segments";
 
-    /** How long its thread sleeps when there is nothing to do, in milliseconds. */
+    /** The pause between idle duty cycles. */
     public static final long IDLE_MS = 1;
 
     private static final long REST_US = 100;
@@ -26,13 +25,6 @@ public final class SegmentAgent implements Agent {
     private volatile long positionTended;
     private volatile long syncedPositionTold;
 
-    /**
-     * Tends one journal.
-     *
-     * @param journal whose segments are this agent's from now on
-     * @param tally of the journal
-     * @param clock that only rises
-     */
     public SegmentAgent(final Journal journal, final JournalTally tally, final NanoClock clock) {
         this.journal = journal;
         this.tally = tally;
@@ -44,7 +36,7 @@ public final class SegmentAgent implements Agent {
         Background.enter(REST_US, journal::isSegmentUrgent);
     }
 
-    /** Whether the journal has moved since the last duty cycle, or soon lacks space. Any thread. @return false if it is at rest */
+    /** Returns whether the journal has advanced since the last duty cycle, or is short of space. Any thread. */
     public boolean hasWork() {
         return journal.position() != positionTended
                 || journal.syncedPosition() != syncedPositionTold

@@ -5,17 +5,17 @@ import io.fencegate.journal.fencelog.FenceLog;
 import org.agrona.concurrent.Agent;
 
 /**
- * Brings one stream to disk: one sync for all that arrived meanwhile, so that the line never waits. Fences and records have
- * an agent each, so that the sync of an open never stands behind a long one of writes. A sync that failed is never tried
- * again: what it was to write may be gone from the page cache, and the exception stops the process.
+ * Syncs the fence log or the journal in the background. One sync covers all that was appended during the previous one
+ * (group commit). Fences and records each have an agent, so an open never waits for a long sync of writes.
  *
- * <p>Always has a thread of its own.
+ * <p>A failed sync is never retried, because the kernel may have dropped the dirty pages. Its exception stops the
+ * process.
+ *
+ * <p>Has its own thread.
  */
 public final class SyncAgent implements Agent {
-    /** Name of the agent that syncs fences and its thread. */
     public static final String FENCES_ROLE_NAME = "gate-fences";
 
-    /** Name of the agent that syncs records and its thread. */
     public static final String RECORDS_ROLE_NAME = "gate-records";
 
     private final String roleName;
@@ -26,29 +26,17 @@ public final class SyncAgent implements Agent {
         this.stream = stream;
     }
 
-    /**
-     * Brings fences to disk, at every durability.
-     *
-     * @param fenceLog that the line appends to
-     * @return the agent
-     */
+    /** Creates the agent that syncs the fence log, which runs at every durability level. */
     public static SyncAgent ofFences(final FenceLog fenceLog) {
         return new SyncAgent(FENCES_ROLE_NAME, new Fences(fenceLog));
     }
 
-    /**
-     * Brings records to disk, at {@link Durability#DISK}.
-     *
-     * @param journal that the line appends to
-     * @param appended how far the line has come
-     * @param synced told after each sync
-     * @return the agent
-     */
+    /** Creates the agent that syncs the journal at {@link Durability#DISK}. It runs {@code synced} after each sync. */
     public static SyncAgent ofRecords(final Journal journal, final AppendedPosition appended, final Runnable synced) {
         return new SyncAgent(RECORDS_ROLE_NAME, new Records(journal, appended, synced));
     }
 
-    /** Whether something was appended that is not on disk. Any thread. @return true until it is */
+    /** Returns whether anything appended is not yet on disk. Any thread. */
     public boolean hasWork() {
         return stream.synced() < stream.appended();
     }

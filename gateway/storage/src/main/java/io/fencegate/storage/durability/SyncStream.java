@@ -1,17 +1,17 @@
 package io.fencegate.storage.durability;
 
-/** What the line appends to and another thread brings to disk. The sync agent's thread. */
+/** A log that the event loop appends to and the agent syncs. */
 interface SyncStream {
-    /** How far the line has come. @return offset or position; it only rises */
+    /** Returns the offset or position appended so far, which never decreases. */
     long appended();
 
-    /** How much is on disk. @return offset or position; it only rises */
+    /** Returns the offset or position that is on disk, which never decreases. */
     long synced();
 
     /**
-     * Brings everything appended so far to disk.
+     * Syncs everything appended so far.
      *
-     * @throws java.io.UncheckedIOException if that failed: what is on disk is unknown, and the process must stop
+     * @throws java.io.UncheckedIOException if that fails; the state on disk is then unknown, and the process must stop
      */
     void sync();
 }

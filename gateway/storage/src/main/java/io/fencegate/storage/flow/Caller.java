@@ -3,31 +3,29 @@ package io.fencegate.storage.flow;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
-/** One client as the line turns to it: a way in, a way out, and its session. Called by the line's thread. */
+/**
+ * A client's connection as the duty cycle sees it: its requests, its response channel and its session. Event loop only.
+ */
 public interface Caller {
-    /** Session of the client. @return never another one */
+    /** Returns the session, which is always the same object. */
     Session session();
 
     /**
-     * Hands requests to {@link DutyCycle#requests()}, a few at a time. Before each of them {@link Session#isRead()}
-     * must be true, and the intake take it: else it stays where it is.
+     * Passes requests to {@link DutyCycle#requests()}. It stops at a request, and leaves it unread, if
+     * {@link Session#isRead()} is false or the filter does not accept it.
      *
-     * @param limit of what is read, in fragments
-     * @param intake of this turn
-     * @return fragments that were read
+     * @param limit the maximum number of fragments
+     * @param intake the requests that may be read now
+     * @return the number of fragments read
      */
     int poll(int limit, Intake intake);
 
-    /** Whether the client's way in has ended. @return true if nothing more will come */
+    /** Returns whether the request stream has closed. */
     boolean isGone();
 
-    /** The answers that are let go next are this client's. */
+    /** Directs the responses that are sent next to this connection. */
     void turnTo();
 
-    /**
-     * The session is over: the line does not touch this client again.
-     *
-     * @param reason why
-     */
+    /** Reports that the session has ended. The event loop does not use this connection again. */
     void onEnd(SessionEnd reason);
 }

@@ -5,22 +5,22 @@ import java.util.Collections;
 import org.agrona.collections.ArrayListUtil;
 
 /**
- * The clients of the line: first those that are awake (they spoke lately, or wait for an answer), then those that sleep. A
- * thousand that sleep cost a turn nothing but the few of them that it looks at.
+ * The event loop's connections, with the active ones first. A connection is active if it sent a request recently or
+ * awaits a response. Idle ones cost a duty cycle nothing, except for the few that it polls.
  *
- * <p>The line's thread; does not allocate but when a client comes.
+ * <p>Event loop only. Allocates only when a client connects.
  */
 final class Callers {
     private final ArrayList<Caller> callers = new ArrayList<>();
     private int awake;
 
-    /** Takes a client that has come: it is awake. */
+    /** Adds a connection as active. */
     void add(final Caller caller) {
         callers.add(caller);
         wake(callers.size() - 1);
     }
 
-    /** Lets a client go; others may change their places. */
+    /** Removes a connection. The indexes of others may change. */
     void remove(final int index) {
         int place = index;
         if (place < awake) {
@@ -30,13 +30,13 @@ final class Callers {
         ArrayListUtil.fastUnorderedRemove(callers, place);
     }
 
-    /** A client that slept has spoken; it changes places with the first one that sleeps. */
+    /** Marks an idle connection active, by swapping it with the first idle one. */
     void wake(final int index) {
         Collections.swap(callers, index, awake);
         awake++;
     }
 
-    /** A client falls asleep; it changes places with the last one that is awake. */
+    /** Marks an active connection idle, by swapping it with the last active one. */
     void sleep(final int index) {
         awake--;
         Collections.swap(callers, index, awake);

@@ -4,43 +4,52 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
 /**
- * The event loop's duty cycle: polls a few requests of each session, sends the responses that are ready, and ends sessions that
- * are over. A cycle is {@link #beginTurn}, {@link #serve}, and now and then {@link #tendSessions}.
+ * The event loop's duty cycle: polls a few requests of each session, sends the responses that are ready, and ends the
+ * sessions that have closed or timed out. A cycle is {@link #beginTurn}, {@link #serve} and, when due,
+ * {@link #tendSessions}.
  *
  * <p>Event loop only. After warm-up it allocates only when a client connects or leaves.
  */
 public final class DutyCycle {
-    /** Clients that spoke lately whose requests are looked for in one turn. */
+    /** The most active connections that one cycle polls. */
     public static final int AWAKE_PER_TURN = 64;
 
-    /** Silent clients whose requests are looked for in one turn, where there are not {@link #ASLEEP_MANY}. */
+    /** The idle connections that one cycle polls, if there are at most {@link #ASLEEP_MANY}. */
     public static final int ASLEEP_PER_TURN = 4;
 
-    /** Of more silent clients little stays in the processor's cache: an empty look costs as much as a step of a write. */
+    /**
+     * More idle connections than this do not stay in the CPU cache, so an empty poll costs as much as a step of a
+     * write.
+     */
     public static final int ASLEEP_MANY = 64;
 
-    /** Silent clients whose requests are looked for in one turn, where there are many, and somebody else was heard. */
+    /** The idle connections that one cycle polls, if there are more than {@link #ASLEEP_MANY}. */
     public static final int ASLEEP_OF_MANY_PER_TURN = 1;
 
-    /** Of so many turns in which nobody was heard, though somebody spoke lately, one looks at many silent clients. */
+    /**
+     * With many idle connections, and active ones that send nothing, only one in this many cycles polls an idle one.
+     */
     public static final int TURNS_PER_LOOK = 4;
 
-    /** For so many requests that a turn reads it looks at one more of them: else they would wait long behind long turns. */
+    /**
+     * With many idle connections, a cycle polls one more for this many requests, so that long cycles do not starve
+     * them.
+     */
     public static final int REQUESTS_PER_LOOK = 8;
 
-    /** Silent clients that are looked at before the line rests, which may last a millisecond. */
+    /** The idle connections that are polled before the event loop sleeps, which may take a millisecond. */
     public static final int ASLEEP_PER_REST = 256;
 
-    /** A client without pending answers that says nothing for so long counts as silent, in nanoseconds. */
+    /** A connection becomes idle after this long without a request, unless it has pending responses. */
     public static final long AWAKE_NS = 10_000_000L;
 
-    /** Fragments that are read of one client in one turn. */
+    /** The most fragments that one cycle reads from one connection. */
     public static final int FRAGMENTS_PER_TURN = 16;
 
-    /** Sessions are tended once in so long, in nanoseconds. */
+    /** The interval at which sessions are checked for disconnects and timeouts. */
     public static final long TEND_INTERVAL_NS = 1_000_000L;
 
-    /** Sessions that are tended at a time. */
+    /** The most sessions that one cycle checks. */
     public static final int TENDED_PER_TURN = 64;
 
     private final Callers callers = new Callers();
@@ -59,11 +68,10 @@ public final class DutyCycle {
     private long tendedNs;
 
     /**
-     * A line without clients.
+     * Creates a duty cycle without connections.
      *
-     * @param law that holds until {@link #law(GatewayRules)}
-     * @param tally of sessions
-     * @param nowNs of a clock that only rises, in nanoseconds
+     * @param law the rules until {@link #law(GatewayRules, long)} replaces them
+     * @param nowNs the time of a monotonic clock
      */
     public DutyCycle(final GatewayRules law, final Tally tally, final long nowNs) {
         this.law = law;
@@ -73,46 +81,37 @@ public final class DutyCycle {
         tendedNs = nowNs - TEND_INTERVAL_NS;
     }
 
-    /** {@return the handler of the current rules, to which callers pass their requests} */
+    /** Returns the handler of the current rules, to which connections pass their requests. */
     public RequestHandler requests() {
         return law.requests();
     }
 
-    /**
-     * From now on another law holds.
-     *
-     * @param next that decides what follows
-     * @param epochNs nanoseconds since 1970-01-01T00:00Z
-     */
+    /** Replaces the rules. {@code epochNs} is the wall-clock time. */
     public void law(final GatewayRules next, final long epochNs) {
         law = next;
         law.onTurn(nowNs, epochNs);
     }
 
     /**
-     * A turn begins.
+     * Starts a cycle.
      *
-     * @param timeNs of the same clock
-     * @param epochNs nanoseconds since 1970-01-01T00:00Z
+     * @param timeNs the monotonic clock's time
+     * @param epochNs the wall-clock time, for the records' timestamps
      */
     public void beginTurn(final long timeNs, final long epochNs) {
         nowNs = timeNs;
         law.onTurn(timeNs, epochNs);
     }
 
-    /**
-     * A client has come.
-     *
-     * @param caller with a new session
-     */
+    /** Adds a connection that has a new session. */
     public void admit(final Caller caller) {
         callers.add(caller);
         tally.sessions(callers.size());
     }
 
-    /** Lets requests be decided, and answers go. @return fragments that were read, and answers that left */
+    /** Handles requests and sends responses. Returns the number of fragments read and responses sent. */
     public int serve() {
-        // Whoever has an answer is busy with it while others are looked for.
+        // Respond first, so that those clients can proceed while the idle connections are polled.
         int work = pollAwake() + releaseAnswers();
         final int heard = pollAsleep();
         if (heard > 0) {
@@ -128,8 +127,8 @@ public final class DutyCycle {
     /**
      * Polls nothing but the only active session, and serves it as soon as it has a request.
      *
-     * @param attempts after which it gives up
-     * @return fragments that were read, and responses that were sent; 0 if there is not exactly one active session
+     * @param attempts the number of polls after which it gives up
+     * @return the number of fragments read and responses sent; 0 if there is not exactly one active session
      */
     public int awaitLoneClient(final int attempts) {
         if (callers.awake() != 1 || callers.get(0).session().answers().size() > 0) {
@@ -147,7 +146,7 @@ public final class DutyCycle {
         return 0;
     }
 
-    /** Reads of clients that spoke lately. */
+    /** Polls active connections in round-robin order, and marks the silent ones idle. */
     int pollAwake() {
         int work = 0;
         final int looks = Math.min(callers.awake(), AWAKE_PER_TURN);
@@ -168,7 +167,7 @@ public final class DutyCycle {
         return work;
     }
 
-    /** Looks whether some of the silent clients have spoken. */
+    /** Polls a few idle connections, and marks those that have a request active. */
     int pollAsleep() {
         int work = 0;
         final int asleep = callers.size() - callers.awake();
@@ -187,10 +186,9 @@ public final class DutyCycle {
     }
 
     /**
-     * Whether the line may rest behind a turn without work: not before it has looked at everybody who spoke lately, and at many
-     * of the silent clients, else who wakes up among a thousand would wait for hundreds of rests. Who is told yes rests.
-     *
-     * @return false if another turn comes first
+     * Returns whether the event loop may sleep after a cycle without work. It must first have polled all active
+     * connections and many idle ones; otherwise one request among a thousand idle connections would wait for hundreds
+     * of sleeps. Returning true resets the count, so the caller is expected to sleep.
      */
     public boolean mayRest() {
         final boolean mayRest = looksAtAwakeInVain >= callers.awake()
@@ -216,7 +214,7 @@ public final class DutyCycle {
         if (session.answers().size() > pending) {
             law.onRequests(session, session.answers().size() - pending);
         }
-        // Whoever is not read cannot be silent.
+        // A session that is held back by the gateway must not time out as silent.
         if (fragments > 0 || !isAllRead) {
             session.heard(nowNs);
         }
@@ -227,12 +225,12 @@ public final class DutyCycle {
         return session.answers().size() == 0 && session.silentNs(nowNs) > AWAKE_NS;
     }
 
-    /** Lets answers go whose needs are met. @return answers that left */
+    /** Sends the responses that are ready, and returns their number. */
     public int releaseAnswers() {
         int work = 0;
         final long durablePosition = law.durablePosition();
         final long fenceOffsetSynced = law.fenceOffsetSynced();
-        // Whoever waits for an answer is awake.
+        // A connection with pending responses is always active.
         for (int i = 0; i < callers.awake(); i++) {
             final Caller caller = callers.get(i);
             final Session session = caller.session();
@@ -244,7 +242,7 @@ public final class DutyCycle {
         return work;
     }
 
-    /** Whether nobody waits for an answer. @return true if every request that was read is answered */
+    /** Returns whether every request that was read has had its response sent. */
     public boolean isAnswered() {
         for (int i = 0; i < callers.size(); i++) {
             if (callers.get(i).session().answers().size() > 0) {
@@ -254,12 +252,14 @@ public final class DutyCycle {
         return true;
     }
 
-    /** Whether it is time for {@link #tendSessions}. @return false if they were tended just now */
+    /** Returns whether {@link #tendSessions} is due. */
     public boolean isTendingDue() {
         return nowNs - tendedNs >= TEND_INTERVAL_NS;
     }
 
-    /** Looks after some sessions, each in its turn, and ends those that are at their end. @return sessions that ended */
+    /**
+     * Checks some sessions in round-robin order, and ends those that have closed or timed out. Returns their number.
+     */
     public int tendSessions() {
         tendedNs = nowNs;
         int ended = 0;
@@ -276,16 +276,12 @@ public final class DutyCycle {
         return ended;
     }
 
-    /** The gateway closes: every session ends. */
+    /** Ends every session, because the gateway is closing. */
     public void close() {
         endSessions(SessionEnd.GATEWAY_CLOSED);
     }
 
-    /**
-     * Ends every session, without sending its pending responses.
-     *
-     * @param reason why
-     */
+    /** Ends every session, without sending its pending responses. */
     public void endSessions(final SessionEnd reason) {
         while (callers.size() > 0) {
             end(callers.size() - 1, reason);

@@ -4,17 +4,20 @@ import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
-/** How the event loop handles requests, responses and session ends in one state of the gateway. Event loop only. */
+/**
+ * The event loop's behaviour in one state of the gateway: recovering or standing by, serving, or leading a replicated
+ * gateway. It supplies the request handler, the response sink and the durable positions. Event loop only.
+ */
 public interface GatewayRules {
     /**
-     * A turn of the duty cycle begins.
+     * Called at the start of each duty cycle.
      *
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @param epochNs nanoseconds since 1970-01-01T00:00Z
+     * @param nowNs the monotonic clock's time
+     * @param epochNs the wall-clock time, in nanoseconds since the epoch
      */
     void onTurn(long nowNs, long epochNs);
 
-    /** Takes requests. @return never another one */
+    /** Returns the request handler, which is always the same object. */
     RequestHandler requests();
 
     /**
@@ -24,29 +27,24 @@ public interface GatewayRules {
      * @param responseCount how many responses were queued for them, from 1
      */
     default void onRequests(final Session session, final int responseCount) {
-        // Only a replicated gateway holds responses back for more than what they report.
+        // Only a replicated gateway delays a response beyond the durability of what it reports.
     }
 
-    /** How many requests may be read now of those that need a record. @return count from 0 */
+    /** Returns how many requests that append a record may be read now; 0 applies back pressure. */
     int recordsMax();
 
-    /** Whether an open may be read where that is 0. @return false if there is no room for a fence either */
+    /** Returns whether an open may still be read while {@link #recordsMax()} is 0. */
     boolean hasRoomForFence();
 
-    /** Takes answers that may leave. @return never another one */
+    /** Returns the sink for responses that are ready, which is always the same object. */
     Outlet outlet();
 
-    /** Everything up to here is durable at the gateway's level. @return position of the journal */
+    /** Returns the journal position up to which records are durable at the gateway's level. */
     long durablePosition();
 
-    /** Every fence up to here is on disk. @return offset of the fence log */
+    /** Returns the fence log offset up to which fences are durable. */
     long fenceOffsetSynced();
 
-    /**
-     * A session ends.
-     *
-     * @param session that ends
-     * @param reason why
-     */
+    /** Called when a session ends. */
     void onEnd(Session session, SessionEnd reason);
 }

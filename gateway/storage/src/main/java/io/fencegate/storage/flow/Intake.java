@@ -3,25 +3,21 @@ package io.fencegate.storage.flow;
 import io.fencegate.codecs.WireTemplates;
 
 /**
- * Which requests are read now. What needs a record waits where it is while the space for one is being prepared: read now it
- * would be refused. Nobody else waits with it, least of all the open that fences who took the space.
+ * The requests that may be read now. While the journal's next segment is being prepared, a request that appends a
+ * record stays unread, because it would be refused. Other sessions' requests go ahead, above all an open that fences
+ * the writer that used up the space.
  */
 public enum Intake {
-    /** All. */
+    /** Every request. */
     ALL,
 
-    /** No write. */
+    /** Every request except a write. */
     NO_WRITE,
 
-    /** No write, and no open: even what is kept for fences is used up for now. */
+    /** Every request except a write or an open, because the reserve for fences is used up too. */
     NO_RECORD;
 
-    /**
-     * Whether a request is read.
-     *
-     * @param templateId of the message
-     * @return false if it stays where it is, and all that its client sent behind it
-     */
+    /** Returns false if a request of this template, and so all later ones of its session, must stay unread. */
     public boolean takes(final int templateId) {
         return this == ALL
                 || templateId != WireTemplates.WRITE && (this == NO_WRITE || templateId != WireTemplates.OPEN);

@@ -5,14 +5,14 @@ import io.fencegate.core.fence.GatewayScope;
 import io.fencegate.core.grant.Sealer;
 
 /**
- * What the law decides with, once recovery is done. Frozen.
+ * The state and collaborators with which {@link ServingRules} decides requests.
  *
- * @param fences rebuilt from the journal
- * @param sealer that verifies opens
- * @param recorder that remembers what was decided
- * @param synced how far that is on disk
- * @param isDurableOnceSynced whether a record must be on disk before an answer tells of it
- * @param scope the tokens and names that the gateway takes
+ * @param fences the fence table, rebuilt from the journal
+ * @param sealer verifies opens
+ * @param recorder appends the decisions to the journal
+ * @param synced how much of that is durable
+ * @param isDurableOnceSynced whether a record must be synced before a response reports it
+ * @param scope the token issuer and the partition that the gateway serves
  */
 public record LawParts(
         FenceTable fences,
@@ -21,7 +21,7 @@ public record LawParts(
         SyncProgress synced,
         boolean isDurableOnceSynced,
         GatewayScope scope) {
-    /** Creates the parts of a gateway with {@link GatewayScope#DEFAULT}. */
+    /** Creates a context with {@link GatewayScope#DEFAULT}. */
     public LawParts(
             final FenceTable fences,
             final Sealer sealer,

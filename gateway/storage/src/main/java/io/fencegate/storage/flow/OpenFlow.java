@@ -81,7 +81,7 @@ final class OpenFlow {
             recorder.appendFenceRaised(handle, open, session.identity());
             fenceOffset = recorder.logFence(handle, open);
         } else {
-            // The fence itself may still wait for its sync; none behind this offset is older.
+            // The existing fence may not be durable yet. This offset covers it.
             fenceOffset = recorder.fenceOffsetAppended();
         }
         fences.suspend(handle, session.number());

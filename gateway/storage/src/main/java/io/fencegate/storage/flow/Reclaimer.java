@@ -109,7 +109,7 @@ final class Reclaimer {
         return fences.token(handle) <= fences.reclaimedToken() && fences.lastToken(handle) == 0;
     }
 
-    /** Until a deletion is durable, nobody may see its effect. */
+    /** A deletion must have no visible effect until it is durable. */
     private boolean isDurable(final int handle) {
         fences.lastRecord(handle, last);
         return !parts.isDurableOnceSynced() || last.position() <= parts.synced().syncedPosition();

@@ -5,78 +5,56 @@ import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.session.SessionIdentity;
 
 /**
- * The journal and the fence log as the law appends to them. What was appended is there for every later call, and not on
- * disk before {@link SyncProgress} says so. Called by the line's thread only; whatever it throws ends the line.
+ * The journal and the fence log, as the fencing rules append to them. An append is visible to later calls at once, and
+ * durable only when {@link SyncProgress} reports it. Event loop only; any exception stops the gateway.
  */
 public interface Recorder {
-    /**
-     * A turn begins: time of the records that follow.
-     *
-     * @param epochNs nanoseconds since 1970-01-01T00:00Z
-     */
+    /** Called at the start of each duty cycle, with the timestamp for its records in nanoseconds since the epoch. */
     void onTurn(long epochNs);
 
-    /** This run of the gateway as the journal's writer. @return from 1 */
+    /** Returns the generation of the appended records, from 1. */
     long generation();
 
-    /** Position of the last record. @return from 1 */
+    /** Returns the position of the last record, from 1. */
     long position();
 
-    /** Locator of the last record. @return any number by which it is found again */
+    /** Returns the last record's locator: an opaque number by which it can be read back. */
     long lastLocator();
 
     /**
-     * Whether a write or a refusal may be appended, whatever the label and principal.
+     * Returns whether a write or a refusal fits without using the reserve for fences, whatever its label and principal.
      *
-     * @param length of the payload or name, in bytes
-     * @return false where it would use the reserve for fences
+     * @param length the length of the payload or name in bytes
      */
     boolean hasRoom(int length);
 
-    /** Whether a fence may be raised: journal and fence log have space for it. @return false where even that is used up */
+    /** Returns whether the journal and the fence log have room for a raised fence. */
     boolean hasRoomForFence();
 
     /**
-     * How many records of any kind and length there is certainly room for. Requests beyond that are not read yet: they would
-     * be refused although the space for them is only being prepared.
-     *
-     * @return count; no limit where there is no more space to wait for, for then refusals are true
+     * Returns how many records of any kind and length are certain to fit. Further requests stay unread, because they
+     * would be refused although space is being prepared. If no more space is coming, there is no limit, and they are
+     * refused.
      */
     int recordsMax();
 
-    /**
-     * Journals an accepted write.
-     *
-     * @param write borrowed
-     * @return the record's position: one more than the last
-     */
+    /** Journals an accepted write, which is valid only during the call. Returns the record's position. */
     long appendAccepted(WriteRequest write);
 
-    /**
-     * Journals a raised fence without a label or principal; {@link #logFence} follows.
-     *
-     * @param handle of the resource
-     * @param open that raised it, borrowed
-     */
+    /** Journals a raised fence without a label or principal. {@link #logFence} follows. */
     void appendFenceRaised(int handle, OpenRequest open);
 
     /**
-     * Journals a raised fence; {@link #logFence} follows. A recorder that stores identities overrides this method.
-     *
-     * @param handle of the resource
-     * @param open that raised it, borrowed
-     * @param identity of the session that sent the open, borrowed
+     * Journals a raised fence with the identity of the session that sent the open. {@link #logFence} follows. By
+     * default the identity is dropped. The arguments are valid only during the call.
      */
     default void appendFenceRaised(final int handle, final OpenRequest open, final SessionIdentity identity) {
         appendFenceRaised(handle, open);
     }
 
     /**
-     * Adds a raised fence to the fence log.
-     *
-     * @param handle of the resource
-     * @param open that raised it, borrowed
-     * @return offset of the fence log that must be synced before the open is answered
+     * Appends a raised fence to the fence log. Returns the offset that must be synced before the open's response is
+     * sent.
      */
     long logFence(int handle, OpenRequest open);
 
@@ -91,10 +69,6 @@ public interface Recorder {
     /** Where the fence log ends. @return offset behind its last entry */
     long fenceOffsetAppended();
 
-    /**
-     * Journals a refusal.
-     *
-     * @param refused borrowed
-     */
+    /** Journals a refusal, which is valid only during the call. */
     void appendRefused(RefusedRequest refused);
 }

@@ -11,20 +11,14 @@ import io.fencegate.storage.session.SessionEnd;
 import org.agrona.DirectBuffer;
 
 /**
- * The rules while the journal is recovered: a hello gets {@code RECOVERING}, so no session is established, and every other
- * request is malformed.
+ * The rules while the journal is recovered, and on a member that does not lead. A hello gets {@code RECOVERING}, so no
+ * session is established, and every other request is malformed. Event loop only.
  */
 public final class RecoveringRules implements GatewayRules, RequestHandler {
     private final Outlet answers;
     private final Tally tally;
     private long turnNs;
 
-    /**
-     * Welcomes nobody.
-     *
-     * @param answers takes refusals
-     * @param tally of the verdicts
-     */
     public RecoveringRules(final Outlet answers, final Tally tally) {
         this.answers = answers;
         this.tally = tally;

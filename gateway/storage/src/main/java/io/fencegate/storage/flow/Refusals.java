@@ -10,7 +10,8 @@ import io.fencegate.storage.session.RefusalLimit;
 import io.fencegate.storage.session.Session;
 
 /**
- * Journals the refusals that matter for audit, as far as limit and room allow. The line's thread; does not allocate.
+ * Journals the refusals that are audited, within the rate limit and while there is room. Event loop only; does not
+ * allocate.
  */
 final class Refusals {
     private final FenceTable fences;
@@ -31,14 +32,7 @@ final class Refusals {
         this.nowNs = nowNs;
     }
 
-    /**
-     * An open was refused on arrival.
-     *
-     * @param verdict that refused
-     * @param session that asked
-     * @param open that was refused
-     * @param handle of the resource, or {@link FenceTable#NO_HANDLE}
-     */
+    /** Journals an open that was refused on arrival. {@code handle} may be {@link FenceTable#NO_HANDLE}. */
     void onOpen(final Verdict verdict, final Session session, final OpenRequest open, final int handle) {
         if (!mayJournal(verdict, handle, open.nameLength())) {
             return;
@@ -58,13 +52,7 @@ final class Refusals {
         append(session, handle);
     }
 
-    /**
-     * An open was refused because it was overtaken while its fence was being synced.
-     *
-     * @param session that asked
-     * @param answer that refuses
-     * @param handle of the resource
-     */
+    /** Journals an open that was overtaken by another while its fence was being synced. */
     void onOvertakenOpen(final Session session, final Answer answer, final int handle) {
         if (!mayJournal(answer.verdict(), handle, 0)) {
             return;
@@ -74,13 +62,6 @@ final class Refusals {
         append(session, handle);
     }
 
-    /**
-     * A write was refused.
-     *
-     * @param verdict that refused
-     * @param session that wrote
-     * @param write that was refused
-     */
     void onWrite(final Verdict verdict, final Session session, final WriteRequest write) {
         final int handle = write.handle();
         if (!mayJournal(verdict, handle, 0)) {

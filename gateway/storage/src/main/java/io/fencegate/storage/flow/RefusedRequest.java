@@ -8,9 +8,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A refusal that is to be journaled, as plain values. The name's buffer is borrowed: it is valid until the append.
+ * The fields of a refusal that is to be journaled. The name and the identity are valid only until it is appended.
  *
- * <p>Mutable and reused; the line's thread.
+ * <p>Mutable and reused; event loop only.
  */
 public final class RefusedRequest {
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
@@ -60,47 +60,45 @@ public final class RefusedRequest {
         return this;
     }
 
-    /** Why it was refused. @return an audited verdict */
+    /** Returns the verdict, which is always an audited one. */
     public Verdict verdict() {
         return verdict;
     }
 
-    /** Handle of the resource. @return or {@link FenceTable#NO_HANDLE}: then it is named */
+    /** Returns the resource's handle, or {@link FenceTable#NO_HANDLE} if {@link #name()} identifies it. */
     public int handle() {
         return handle;
     }
 
-    /** Token of the request. @return the token */
     public long token() {
         return token;
     }
 
-    /** Sequence of the write. @return 0 for an open */
+    /** Returns the sequence of the write. For an open it is that of the session's pending write, or 0. */
     public long sequence() {
         return sequence;
     }
 
-    /** Client of the request. @return its clientId */
     public long clientId() {
         return clientId;
     }
 
-    /** Label and principal of the session that sent the request. @return borrowed */
+    /** Returns the label and principal of the session that sent the request. */
     public SessionIdentity identity() {
         return identity;
     }
 
-    /** Fence of the resource at this moment. @return 0 where it has no handle */
+    /** Returns the resource's current fence, or 0 if it has no handle. */
     public long fenceToken() {
         return fenceToken;
     }
 
-    /** Refusals of this resource that were not journaled since the last one. @return from 0 */
+    /** Returns how many refusals of this resource were not journaled since the last one that was. */
     public int omitted() {
         return omitted;
     }
 
-    /** Name of a resource that has no handle. @return a borrowed view of exactly its bytes, else empty */
+    /** Returns the name of a resource that has no handle, and otherwise an empty buffer. */
     public DirectBuffer name() {
         return name;
     }

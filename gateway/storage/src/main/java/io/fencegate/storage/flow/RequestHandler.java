@@ -7,109 +7,65 @@ import io.fencegate.storage.session.Session;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes requests as plain values. The session has room for an answer, and every call adds one; {@link #onKeepAlive},
- * {@link #onGoodbye} and {@link #onIdentify} only if they are refused. Called by the line's thread.
+ * Handles decoded requests, on the event loop. Arguments are not validated yet, and buffers and request objects are
+ * valid only during the call.
+ *
+ * <p>The session has room for one response. A hello, open, write, read or malformed message always queues one; the
+ * other requests do so only if they are refused.
  */
 public interface RequestHandler {
     /**
-     * A client says who it is.
+     * Handles a client's first request, which establishes its session.
      *
-     * @param session that sent it
-     * @param correlationId of the message
-     * @param clientId of the client
-     * @param protocolVersion that the client speaks
+     * @param protocolVersion the newest wire version that the client knows
      */
     void onHello(Session session, long correlationId, long clientId, int protocolVersion);
 
-    /**
-     * A client sends its label. By default it is refused as malformed, as the first release does.
-     *
-     * @param session that sent it
-     * @param buffer that holds the label, borrowed; the label is not checked yet
-     * @param offset of its first byte
-     * @param length in bytes
-     */
+    /** Handles a client's label. By default it is refused as malformed, as the first release does. */
     default void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
         onMalformed(session, 0, WireTemplates.IDENTIFY);
     }
 
-    /**
-     * A holder opens a resource.
-     *
-     * @param session that sent it
-     * @param correlationId of the message
-     * @param open borrowed; its values are not checked yet
-     */
+    /** Handles an open, which raises a resource's fence. */
     void onOpen(Session session, long correlationId, OpenRequest open);
 
     /**
-     * A holder writes.
-     *
-     * @param session that sent it
-     * @param write borrowed; its values are not checked yet. Of a payload longer than any that is accepted, only the
-     *     beginning is there
+     * Handles a write. If its payload is longer than any that can be accepted, the buffer holds only its first part.
      */
     void onWrite(Session session, WriteRequest write);
 
     /**
-     * A holder no longer uses a resource. This adds no response, and by default does nothing.
-     *
-     * @param session that opened it
-     * @param handle of the resource
-     * @param token of that open
+     * Handles a holder's notice that it no longer uses a resource that it opened with this token. By default it does
+     * nothing.
      */
     default void onClose(final Session session, final int handle, final long token) {
         // Only a handler that reclaims fences needs to know.
     }
 
     /**
-     * A holder keeps its fence from being reclaimed. This adds no response; by default it is refused as malformed.
-     *
-     * @param session that sent it
-     * @param token of the fence
+     * Handles a request to keep the fence with this token from being reclaimed. By default it is refused as malformed.
      */
     default void onPin(final Session session, final long token) {
         onMalformed(session, 0, WireTemplates.PIN);
     }
 
-    /**
-     * Somebody reads the last record of a resource.
-     *
-     * @param session that sent it
-     * @param correlationId of the message
-     * @param read borrowed; only its name counts, which is not checked yet
-     */
+    /** Handles a read of a resource's last record. Only the name in {@code read} is set. */
     void onRead(Session session, long correlationId, OpenRequest read);
 
-    /**
-     * Somebody reads the last record of a resource that was opened, by its handle.
-     *
-     * @param session that sent it
-     * @param correlationId of the message
-     * @param handle that is not checked yet
-     */
+    /** Handles a read of a resource's last record by its handle. */
     void onReadByHandle(Session session, long correlationId, int handle);
 
     /**
-     * Bytes that are no request, or come when they may not.
+     * Handles a message that cannot be decoded, or is not allowed in the session's state.
      *
-     * @param session that sent them
-     * @param correlationId of the message, 0 where it could not be read
-     * @param templateId of the message, 0 where it could not be read
+     * @param correlationId the message's correlation ID, or 0 if it was not read
+     * @param templateId the message's template ID, or 0 if it was not read
      */
     void onMalformed(Session session, long correlationId, int templateId);
 
-    /**
-     * The client lives.
-     *
-     * @param session that sent it
-     */
+    /** Handles a keep-alive. */
     void onKeepAlive(Session session);
 
-    /**
-     * The client leaves.
-     *
-     * @param session that sent it
-     */
+    /** Handles a client's request to end its session. */
     void onGoodbye(Session session);
 }

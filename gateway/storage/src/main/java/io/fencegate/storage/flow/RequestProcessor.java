@@ -38,15 +38,6 @@ final class RequestProcessor implements RequestHandler {
     private final Refusals refusals;
     private final Tally tally;
 
-    /**
-     * Joins the law and the recorder.
-     *
-     * @param sessions that are welcomed here
-     * @param parts what recovery gave to the line
-     * @param proof for refused opens
-     * @param refusals that are journaled
-     * @param tally of the verdicts
-     */
     RequestProcessor(
             final Sessions sessions,
             final LawParts parts,
@@ -222,7 +213,7 @@ final class RequestProcessor implements RequestHandler {
         return true;
     }
 
-    /** Why the session may not ask for a resource of this name, known or not; null if it may. */
+    /** Returns the verdict that refuses a request for this name, whether or not the resource exists, or null. */
     private Verdict refusalOfName(final Session session, final OpenRequest request) {
         if (!ResourceName.isValid(request.nameBuffer(), request.nameOffset(), request.nameLength())) {
             return Verdict.MALFORMED;
@@ -249,7 +240,7 @@ final class RequestProcessor implements RequestHandler {
         final boolean hasRoom = recorder.hasRoom(write.payloadLength());
         Verdict verdict = fences.checkWrite(session.number(), write, hasRoom);
         if (verdict == Verdict.NOT_OWNER && !sessions.isThere(fences.owner(write.handle()))) {
-            // A session may leave a million resources at once: each is let go of when somebody wants it.
+            // A session may end while it owns a million resources, so each is disowned only on demand.
             fences.disown(write.handle(), fences.owner(write.handle()));
             verdict = fences.checkWrite(session.number(), write, hasRoom);
         }
@@ -268,12 +259,12 @@ final class RequestProcessor implements RequestHandler {
         return isKnown(handle) && fences.incarnation(handle) != 0 && fences.owner(handle) != session.number();
     }
 
-    /** What a resource holds, and who fences it, is nobody's business who may not open it. */
+    /** A refusal must not reveal a resource's state or holder to a session that may not open it. */
     private boolean mayKnow(final Session session, final int handle) {
         return session.mayUseAll() || !isKnown(handle) || session.mayUse(name, 0, fences.copyName(handle, name, 0));
     }
 
-    /** Whether a handle, which is anything that a client sent, was ever given. */
+    /** Returns whether a handle, which a client may have made up, has ever been assigned. */
     private boolean isKnown(final int handle) {
         return handle >= 0 && handle < fences.size();
     }

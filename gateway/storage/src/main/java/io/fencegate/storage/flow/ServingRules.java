@@ -26,12 +26,9 @@ public final class ServingRules implements GatewayRules, Outlet {
     private final Tally tally;
 
     /**
-     * Joins fences, journal and answers.
+     * Creates the rules.
      *
-     * @param parts what recovery gave to the line
-     * @param limits of sessions
-     * @param answers takes what may leave; it is encoded, or a read turned into a refusal if its record cannot be told
-     * @param tally of the verdicts
+     * @param answers encodes the responses that are ready; it turns a read into a refusal if its record is unreadable
      */
     public ServingRules(final LawParts parts, final SessionLimits limits, final Outlet answers, final Tally tally) {
         this.answers = answers;
@@ -104,7 +101,7 @@ public final class ServingRules implements GatewayRules, Outlet {
     private Outlet.Result sendAndCount(final Session session, final Answer answer, final long durablePosition) {
         final boolean isRead = answer.kind() == AnswerKind.LAST_RECORD;
         final Outlet.Result result = answers.onAnswer(session, answer, durablePosition);
-        // Whether the record can be told is known only now.
+        // Only now is it known whether the record could be read.
         if (isRead && (result == Outlet.Result.SENT || answer.kind() != AnswerKind.LAST_RECORD)) {
             tally.count(answer.verdict());
         }

@@ -1,17 +1,13 @@
 package io.fencegate.storage.flow;
 
-/** How far journal and fence log are on disk, as the law sees it. Called by the line's thread; another one syncs. */
+/** How much of the journal and the fence log is durable. Called by the event loop, while another thread syncs. */
 public interface SyncProgress {
-    /**
-     * Answers wait for the sync of the journal. Said once a turn, and only where answers wait for it.
-     *
-     * @param position of the last record
-     */
+    /** Requests a sync of the journal up to this position. Called only if responses wait for syncs. */
     void want(long position);
 
-    /** Highest position known to be on disk. @return from 0; never falls */
+    /** Returns the highest journal position known to be durable, which never decreases. */
     long syncedPosition();
 
-    /** Everything before this offset of the fence log is on disk. @return in bytes; never falls */
+    /** Returns the offset before which the fence log is durable, which never decreases. */
     long fenceOffsetSynced();
 }

@@ -3,42 +3,30 @@ package io.fencegate.storage.flow;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
 
-/** Counts what the line does. Called by the line's thread. */
+/** The counters that the event loop updates. Event loop only. */
 public interface Tally {
-    /**
-     * A request was decided.
-     *
-     * @param verdict of its answer
-     */
+    /** Counts a decided request by its verdict. */
     void count(Verdict verdict);
 
-    /**
-     * A write was accepted.
-     *
-     * @param payloadLength in bytes
-     */
+    /** Counts the payload bytes of an accepted write. */
     void accepted(int payloadLength);
 
-    /**
-     * A client has come or left.
-     *
-     * @param count of sessions, welcomed or not
-     */
+    /** Sets the number of sessions, including those that are not established yet. */
     void sessions(int count);
 
-    /** The way to a client that takes its answers too slowly has become blocked. */
+    /** Counts a response channel that has become back-pressured. */
     void countBackPressure();
 
-    /** A session was ended because its answers were not taken. */
+    /** Counts a session that was ended because its client did not read its responses. */
     void countBlocked();
 
     /**
-     * A refusal was journaled.
+     * Reports a journaled refusal.
      *
-     * @param refusal valid during the call
-     * @param fences that name its handle
+     * @param refusal valid only during the call
+     * @param fences resolves its handle to a name
      */
     default void onRefusalJournaled(final RefusedRequest refusal, final FenceTable fences) {
-        // Only a gateway with a log needs it.
+        // Only a gateway that logs refusals needs this.
     }
 }

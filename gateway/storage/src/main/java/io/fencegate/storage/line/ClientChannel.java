@@ -6,8 +6,8 @@ import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 
 /**
- * One client as Aeron sees it, and its session: made and closed by the admission agent, in between used only by the agent
- * that serves it, the line's or the one that replays. Every hand-over goes through a queue.
+ * A client's Aeron streams and its session. The admission agent creates and closes it. In between, only the event loop
+ * or the replay agent uses it, and it changes threads only through a {@link Handover}.
  */
 public final class ClientChannel {
     private final Image requests;
@@ -16,14 +16,7 @@ public final class ClientChannel {
     private final ReadPosition read;
     private SessionEnd end;
 
-    /**
-     * A client whose answers have a way.
-     *
-     * @param requests of the client
-     * @param answers to the client, connected
-     * @param session of the client, new
-     * @param read how far the client has read its answers
-     */
+    /** Creates the channel of a client whose response publication is connected. */
     public ClientChannel(
             final Image requests, final ExclusivePublication answers, final Session session, final ReadPosition read) {
         this.requests = requests;
@@ -32,36 +25,30 @@ public final class ClientChannel {
         this.read = read;
     }
 
-    /** Requests of the client. @return its image */
     public Image requests() {
         return requests;
     }
 
-    /** Way to the client. @return its publication */
+    /** Returns the response publication. */
     public ExclusivePublication answers() {
         return answers;
     }
 
-    /** Session of the client. @return never another one */
     public Session session() {
         return session;
     }
 
-    /** How far the client has read its answers. @return never another one */
+    /** Returns the client's position in its responses. */
     public ReadPosition read() {
         return read;
     }
 
-    /** Why it was given back. @return null while it is served */
+    /** Returns why the session ended, or null while it is served. */
     public SessionEnd end() {
         return end;
     }
 
-    /**
-     * Who served it gives it back.
-     *
-     * @param reason why
-     */
+    /** Records why the session ended. */
     public void end(final SessionEnd reason) {
         end = reason;
     }

@@ -78,7 +78,7 @@ final class ClientConnection extends FrameReader implements Caller {
     @Override
     protected Action onFrame(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         if (length > WireLimits.CACHE_LINE_LENGTH) {
-            // The client's core has these cache lines. Asking for all of them now overlaps the misses.
+            // The client's core owns these cache lines. Loading them all now overlaps the misses.
             prefetched = buffer.getByte(offset + length / 2) + buffer.getByte(offset + length - 1);
         }
         final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;

@@ -2,15 +2,9 @@ package io.fencegate.storage.line;
 
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** Where counters come from. Called by the thread that launches a gateway. */
+/** Allocates counters. Called by the thread that launches a gateway. */
 @FunctionalInterface
 public interface CounterSource {
-    /**
-     * Adds a counter.
-     *
-     * @param typeId of the counter
-     * @param label for people
-     * @return the counter, at 0
-     */
+    /** Returns a new counter with the value 0. */
     AtomicCounter addCounter(int typeId, String label);
 }

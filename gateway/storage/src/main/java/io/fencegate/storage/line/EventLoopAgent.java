@@ -24,7 +24,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>One thread. After warm-up it allocates only when a client connects or leaves.
  */
 public final class EventLoopAgent implements Agent {
-    /** Name of the line and its thread. */
+    /** The name of the event loop's thread. */
     public static final String ROLE_NAME = "gate-line";
 
     /** Bit of {@link #takeTransports()} for clients on shared memory. */
@@ -86,32 +86,23 @@ public final class EventLoopAgent implements Agent {
         requests = new RequestDecoder(duty.requests());
     }
 
-    /**
-     * Recovery is done. Any thread, once; takes effect at the line's next turn.
-     *
-     * @param recovered what the line serves with
-     */
+    /** Starts serving with the recovered state, from the next duty cycle. Any thread may call this, once. */
     public void serve(final Served recovered) {
         served.setRelease(recovered);
     }
 
     /**
-     * Creates the publisher of a serving event loop's responses.
+     * Creates the sink that publishes a serving event loop's responses.
      *
-     * @param facts what a welcome reports
+     * @param facts the fields of a {@code Welcome}
      * @param journal holds the records that reads return
-     * @param fences know the last record of each resource in that journal
-     * @return the publisher, for the event loop's thread
+     * @param fences locates each resource's last record in that journal
      */
     public Outlet responses(final GatewayFacts facts, final RecordReader journal, final FenceTable fences) {
         return new ResponsePublisher(way, facts, journal, errands.older(), fences);
     }
 
-    /**
-     * Serves as the leader of a replicated gateway, until {@link #standBy()}. The event loop's thread.
-     *
-     * @param rules that decide requests from now on
-     */
+    /** Serves with these rules as the leader of a replicated gateway, until {@link #standBy()}. Event loop only. */
     public void lead(final GatewayRules rules) {
         switchTo(rules);
         counters.state(LineState.SERVING);
@@ -124,27 +115,27 @@ public final class EventLoopAgent implements Agent {
         counters.state(LineState.STANDBY);
     }
 
-    /** The gateway is to close: from now on no request is read, and those that were are answered. Any thread. */
+    /** Stops reading requests, but still sends the pending responses, before the gateway closes. Any thread. */
     public void drain() {
         isDraining = true;
     }
 
-    /** Whether every request that was read before {@link #drain()} is answered. Any thread. @return true from then on */
+    /** Returns whether all responses have been sent since {@link #drain()}. Any thread. */
     public boolean isDrained() {
         return isDrained;
     }
 
-    /** {@return whether requests are decided with what {@link #serve} handed over; any thread} */
+    /** Returns whether {@link #serve} has taken effect. Any thread. */
     public boolean isServing() {
         return isServing;
     }
 
-    /** The transports on which responses were due since the last call. @return bits {@link #IPC} and {@link #UDP} */
+    /** Returns the transports that had responses due since the last call, as the bits {@link #IPC} and {@link #UDP}. */
     public int takeTransports() {
         return way.takeTransports();
     }
 
-    /** When the last duty cycle began. @return nanoseconds of this agent's clock */
+    /** Returns the time at which the last duty cycle started, by this agent's clock. */
     public long nowNs() {
         return nowNs;
     }
@@ -179,7 +170,7 @@ public final class EventLoopAgent implements Agent {
     private void beginTurn() {
         final long beganNs = nowNs;
         nowNs = clock.nanoTime();
-        // Behind a turn with work the next one follows at once, so that one look at the clock tells both.
+        // A cycle with work is followed at once by the next, so one clock reading ends one and starts the other.
         if (hadWork) {
             counters.turn(nowNs - beganNs);
         }

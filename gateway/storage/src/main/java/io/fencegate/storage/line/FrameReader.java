@@ -16,22 +16,12 @@ public abstract class FrameReader implements ControlledFragmentHandler {
     private boolean isInHandler;
     private boolean isBroken;
 
-    /**
-     * Nothing is read yet.
-     *
-     * @param log of the client's requests
-     */
     protected FrameReader(final Image log) {
         this.log = log;
     }
 
     /**
-     * Creates a reader that calls handlers.
-     *
-     * @param log of the client's requests
-     * @param handler of the fragments
-     * @param onBroken called once, if nothing more can be read
-     * @return the reader
+     * Creates a reader that passes fragments to {@code handler}, and runs {@code onBroken} once if a frame is invalid.
      */
     public static FrameReader of(final Image log, final ControlledFragmentHandler handler, final Runnable onBroken) {
         return new FrameReader(log) {
@@ -48,26 +38,13 @@ public abstract class FrameReader implements ControlledFragmentHandler {
         };
     }
 
-    /**
-     * Handles a frame that lies within the log.
-     *
-     * @param buffer of the log
-     * @param offset of the frame's payload
-     * @param length of that payload
-     * @param header of the frame
-     * @return whether the frame is consumed
-     */
+    /** Handles a frame that lies within the log buffer. The offset and length are those of its payload. */
     protected abstract Action onFrame(DirectBuffer buffer, int offset, int length, Header header);
 
-    /** Called once, if nothing more can be read. */
+    /** Called once, when an invalid frame makes the rest of the stream unreadable. */
     protected abstract void onBroken();
 
-    /**
-     * Reads on.
-     *
-     * @param limit of fragments
-     * @return fragments that were read, the broken one too
-     */
+    /** Reads up to {@code limit} fragments. Returns their number, in which an invalid frame counts as one. */
     public final int poll(final int limit) {
         if (isBroken) {
             return 0;

@@ -3,21 +3,23 @@ package io.fencegate.storage.line;
 import io.fencegate.core.grant.Verdict;
 import java.util.List;
 
-/** What a gateway counts in the counters file of its media driver, and how others find it there. Any thread. */
+/**
+ * The counters that a gateway keeps in its media driver's counters file, with their type IDs and labels. Any thread.
+ */
 public enum GatewayCounter {
     /** Code of the {@link LineState}. */
     STATE(5100, "state", false, "1 recovering, 2 serving, 3 closed, 4 standing by"),
 
-    /** Sessions, welcomed or not. */
+    /** Open sessions, including those that are not established yet. */
     SESSIONS(5101, "sessions", false, "open sessions, including those still connecting"),
 
-    /** Sessions that were ended because their answers were not taken. */
+    /** Sessions that were ended because the client did not read its responses. */
     SESSIONS_ENDED(5102, "sessionsEnded", true, "sessions closed because the client did not read its responses"),
 
-    /** Syncs that answers waited for: writes by syncs is how many share one. */
+    /** Journal syncs that responses waited for. Writes divided by syncs is the average batch size. */
     SYNCS(5103, "syncs", true, "journal syncs that responses waited for"),
 
-    /** Looks for the keys of the seals that found none. */
+    /** Reloads of the seal keys that yielded no key. */
     KEY_FAILURES(5104, "keyFailures", true, "failed attempts to reload the seal keys"),
 
     /** Position of the journal's last record. */
@@ -32,31 +34,31 @@ public enum GatewayCounter {
     /** 1 while there is no space for the journal's next segment. */
     DISK_FULL(5108, "diskFull", false, "1 while there is no space for the next segment"),
 
-    /** Bytes that writes may still take before the journal needs another segment. */
+    /** Bytes left for writes before the journal needs another segment. */
     JOURNAL_RESERVE(5109, "journalReserve", false, "bytes left for writes in the allocated segments"),
 
-    /** Answers: a counter for each verdict. */
+    /** Responses, with one counter per verdict. */
     ANSWERS(5110, "answers", Verdict.values()),
 
     /** Bytes of the payloads that were accepted. */
     PAYLOAD_BYTES(5111, "payloadBytes", true, "total payload bytes of accepted writes"),
 
-    /** How often the way to a client became blocked. */
+    /** Times that a client's response channel became back-pressured. */
     BACK_PRESSURE(5112, "backPressure", true, "times a client's response channel became blocked"),
 
-    /** Longest turn of the line that had work, in nanoseconds. */
+    /** The longest duty cycle that did work, in nanoseconds. */
     TURN_LONGEST(5113, "turnLongestNs", false, "longest event loop duty cycle that did work"),
 
-    /** Turns of the line that took longer than {@link #TURN_LONG_NS}. */
+    /** Duty cycles that took longer than {@link #TURN_LONG_NS}. */
     TURNS_LONG(5114, "turnsLong", true, "event loop duty cycles longer than 1 ms"),
 
-    /** Checkpoints that could not be written for now: the next start replays more. */
+    /** Checkpoints that failed and were postponed, so that the next recovery replays more. */
     CHECKPOINTS_MISSED(5115, "checkpointsMissed", true, "checkpoints that failed and were postponed"),
 
-    /** Replays that are under way. */
+    /** Replays in progress. */
     REPLAYS(5116, "replays", false, "replays in progress"),
 
-    /** Replays that were refused, or ended by the gateway before everything was sent: a counter for each verdict. */
+    /** Replays that were refused or ended early by the gateway, with one counter per verdict. */
     REPLAYS_REFUSED(
             5117,
             "replaysRefused",
@@ -71,17 +73,16 @@ public enum GatewayCounter {
             Verdict.RECOVERING,
             Verdict.WRONG_PARTITION),
 
-    /** Sessions that may be welcomed at a time. */
+    /** The limit on established sessions. */
     SESSIONS_MAX(5118, "sessionsMax", false, "limit on established sessions"),
 
-    /** Clients that were sent away before they could say anything, of either kind: those with sessions, and replays. */
+    /** Clients, for sessions or replays, that were rejected before any of their requests was read. */
     CLIENTS_REFUSED(5119, "clientsRefused", Verdict.SESSION_LIMIT),
-    /** The gateway's process. */
+    /** The gateway's process ID. */
     PID(5120, "pid", false, "process id"),
     /** Shows other processes that the event loop runs. */
     HEARTBEAT(5121, "heartbeatMs", false, "time of the event loop's last heartbeat");
 
-    /** What counts as a long turn, in nanoseconds. */
     static final long TURN_LONG_NS = 1_000_000;
 
     private static final String PREFIX = "fencegate gateway ";
@@ -109,43 +110,33 @@ public enum GatewayCounter {
         this.verdicts = List.of(verdicts);
     }
 
-    /**
-     * Finds a counter by its type.
-     *
-     * @param typeId in the counters file
-     * @return the counter, or null if it is not a gateway's
-     */
+    /** Returns the counter with this type ID, or null if it is not a gateway's. */
     public static GatewayCounter ofTypeId(final int typeId) {
         final int index = typeId - STATE.typeId;
         return index >= 0 && index < values().length ? values()[index] : null;
     }
 
-    /** Its type in the counters file. @return the type */
+    /** Returns the type ID in the counters file. */
     public int typeId() {
         return typeId;
     }
 
-    /** Its name in programs. @return in lowerCamelCase */
+    /** Returns the name for machine-readable output, in lowerCamelCase. */
     public String title() {
         return title;
     }
 
-    /** Whether it only rises while the gateway runs. @return false for a level */
+    /** Returns true for a counter that only increases while the gateway runs, and false for a gauge. */
     public boolean isRising() {
         return isRising;
     }
 
-    /** Verdicts of which each has a counter of its own. @return none where there is one counter */
+    /** Returns the verdicts that each have their own counter, or an empty list if there is a single counter. */
     public List<Verdict> verdicts() {
         return verdicts;
     }
 
-    /**
-     * What of its label tells several counters of one type apart.
-     *
-     * @param label as found in the counters file
-     * @return the verdict's name where it has {@link #verdicts}
-     */
+    /** Extracts the verdict's name from a label in the counters file, for a counter that has {@link #verdicts}. */
     public String member(final String label) {
         return label.substring(label.indexOf(explanation) + explanation.length());
     }

@@ -12,10 +12,10 @@ import org.agrona.SystemUtil;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * What the gateway counts, in Aeron's counters file, where any process of the host can read it.
+ * The gateway's counters, in Aeron's counters file, where any process on the host can read them.
  *
- * <p>One writer per counter: the line's thread, but for the journal's, which are the agents' that tend and sync it, key
- * failures, replays, refused logins and clients; read by any.
+ * <p>Each counter has a single writer, and any thread may read it. The writer is the event loop, except for the
+ * counters of the journal, checkpoints, keys, replays, refused logins and rejected clients, which their agents write.
  */
 public final class GatewayCounters implements Tally, JournalTally {
     private final Map<GatewayCounter, AtomicCounter> counters = new EnumMap<>(GatewayCounter.class);
@@ -25,20 +25,12 @@ public final class GatewayCounters implements Tally, JournalTally {
     private final AtomicCounter turnLongest;
     private final RefusalLog refusalLog = new RefusalLog();
 
-    /**
-     * Allocates the counters in the media driver's file. Before the agents start.
-     *
-     * @param aeron client that owns them
-     */
+    /** Allocates the counters in the media driver's file. Call it before the agents start. */
     public GatewayCounters(final Aeron aeron) {
         this(new PatientDriver(aeron)::addCounter);
     }
 
-    /**
-     * Allocates the counters. Before the agents start.
-     *
-     * @param source of them
-     */
+    /** Allocates the counters. Call it before the agents start. */
     public GatewayCounters(final CounterSource source) {
         for (final GatewayCounter counter : GatewayCounter.values()) {
             if (counter.verdicts().isEmpty()) {
@@ -54,7 +46,7 @@ public final class GatewayCounters implements Tally, JournalTally {
         heartbeat(System.currentTimeMillis());
     }
 
-    /** Each at the code of its verdict. */
+    /** Returns counters indexed by verdict code. */
     private static AtomicCounter[] byVerdict(final GatewayCounter counter, final CounterSource source) {
         final int codeHighest =
                 counter.verdicts().stream().mapToInt(Verdict::code).max().orElseThrow();
@@ -65,38 +57,22 @@ public final class GatewayCounters implements Tally, JournalTally {
         return members;
     }
 
-    /**
-     * Answers with this verdict.
-     *
-     * @param verdict any
-     * @return count since the start
-     */
+    /** Returns the number of responses with this verdict since the start. */
     public long answers(final Verdict verdict) {
         return get(GatewayCounter.ANSWERS, verdict);
     }
 
-    /**
-     * A counter's value.
-     *
-     * @param counter one without verdicts
-     * @return its value now
-     */
+    /** Returns the value of a counter that has no verdicts. */
     public long get(final GatewayCounter counter) {
         return counters.get(counter).get();
     }
 
-    /**
-     * A counter's value for one verdict.
-     *
-     * @param counter one with verdicts
-     * @param verdict one of them
-     * @return its value now
-     */
+    /** Returns a counter's value for one of its verdicts. */
     public long get(final GatewayCounter counter, final Verdict verdict) {
         return countersByVerdict.get(counter)[verdict.code()].get();
     }
 
-    /** A sync of the journal is done. Sync agent's thread. */
+    /** Counts a journal sync. The sync agent's thread. */
     public void countSync() {
         count(GatewayCounter.SYNCS);
     }
@@ -115,27 +91,27 @@ public final class GatewayCounters implements Tally, JournalTally {
         set(GatewayCounter.DISK_FULL, isDiskFull ? 1 : 0);
     }
 
-    /** No key could be had. Key agent's thread. */
+    /** Counts a reload that yielded no key. The key agent's thread. */
     public void countKeyFailure() {
         count(GatewayCounter.KEY_FAILURES);
     }
 
-    /** A checkpoint could not be written for now. Checkpoint agent's thread. */
+    /** Counts a failed checkpoint. The checkpoint agent's thread. */
     public void countMissedCheckpoint() {
         count(GatewayCounter.CHECKPOINTS_MISSED);
     }
 
-    /** So many replays are under way. Replay agent's thread. @param count of them */
+    /** Sets the number of replays in progress. The replay agent's thread. */
     public void replays(final int count) {
         set(GatewayCounter.REPLAYS, count);
     }
 
-    /** A replay was refused, or ended before everything was sent. Replay agent's thread. @param verdict that says why */
+    /** Counts a replay that was refused or ended early. The replay agent's thread. */
     public void countReplayRefused(final Verdict verdict) {
         count(GatewayCounter.REPLAYS_REFUSED, verdict);
     }
 
-    /** A client was sent away before it could say anything. Admission agent's thread. @param verdict that says why */
+    /** Counts a client that was rejected before any request was read. The admission agent's thread. */
     public void countClientRefused(final Verdict verdict) {
         count(GatewayCounter.CLIENTS_REFUSED, verdict);
     }
@@ -169,7 +145,7 @@ public final class GatewayCounters implements Tally, JournalTally {
         set(GatewayCounter.STATE, line.code());
     }
 
-    /** A turn of the line took so long, in nanoseconds. */
+    /** Records the duration of a duty cycle that did work. */
     void turn(final long elapsedNs) {
         turnLongest.proposeMaxRelease(elapsedNs);
         if (elapsedNs > GatewayCounter.TURN_LONG_NS) {
@@ -177,7 +153,6 @@ public final class GatewayCounters implements Tally, JournalTally {
         }
     }
 
-    /** So many sessions may be welcomed. */
     void sessionsMax(final int count) {
         set(GatewayCounter.SESSIONS_MAX, count);
     }
@@ -204,7 +179,7 @@ public final class GatewayCounters implements Tally, JournalTally {
     }
 
     /**
-     * Logs a refusal, if one waits. Any thread but the event loop's.
+     * Logs a refusal, if one is pending. Any thread but the event loop's.
      *
      * @param isClosing whether to ignore the rate limit
      */

@@ -1,11 +1,12 @@
 package io.fencegate.storage.line;
 
 /**
- * What a welcome tells of the gateway. Frozen.
+ * The fields of a {@code Welcome} that describe the gateway.
  *
- * @param journalId who the gateway is to its clients: the journal's random identity, until a backup was put back
- * @param generation run of the gateway as the journal's writer
- * @param payloadLengthMax longest payload that is accepted, in bytes
- * @param answersPendingMax requests that a session may have unanswered
+ * @param journalId the gateway's identity to its clients: the journal's random ID, which changes when a backup is
+ *     restored
+ * @param generation the journal's generation
+ * @param payloadLengthMax the maximum payload length in bytes
+ * @param answersPendingMax the maximum number of pending responses per session
  */
 public record GatewayFacts(long journalId, long generation, int payloadLengthMax, int answersPendingMax) {}

@@ -4,47 +4,38 @@ import io.fencegate.storage.session.SessionEnd;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
- * Two queues between the admission agent and who serves clients, the line or the replay agent: clients go there when their
- * answers have a way, and come back when their session is over. Neither side waits for the other: both queues hold as many
- * clients as there can be.
+ * Two queues between the admission agent and the agent that serves clients (the event loop or the replay agent). One
+ * carries admitted clients, and the other returns them when their sessions end. Each has room for every client, so
+ * neither side waits.
  */
 public final class Handover {
     private final OneToOneConcurrentArrayQueue<ClientChannel> admitted;
     private final OneToOneConcurrentArrayQueue<ClientChannel> left;
     private final int channelsMax;
 
-    /**
-     * Room for every client.
-     *
-     * @param channelsMax clients that may be there at a time
-     */
+    /** Creates the queues for up to {@code channelsMax} clients. */
     public Handover(final int channelsMax) {
         this.channelsMax = channelsMax;
         admitted = new OneToOneConcurrentArrayQueue<>(channelsMax);
         left = new OneToOneConcurrentArrayQueue<>(channelsMax);
     }
 
-    /** Clients that may be there at a time. Any thread. @return count */
+    /** Returns the maximum number of clients. Any thread. */
     public int channelsMax() {
         return channelsMax;
     }
 
-    /** Whether a client came that was not taken yet. Any thread. @return true until it is */
+    /** Returns whether an admitted client is waiting to be polled. Any thread. */
     public boolean hasAdmitted() {
         return !admitted.isEmpty();
     }
 
-    /** A client that came. The serving agent's thread. @return or null */
+    /** Returns the next admitted client, or null. The serving agent's thread. */
     public ClientChannel pollAdmitted() {
         return admitted.poll();
     }
 
-    /**
-     * A client whose session is over. The serving agent's thread, which does not touch it again.
-     *
-     * @param channel of the client
-     * @param reason why
-     */
+    /** Returns a client whose session has ended to the admission agent. The serving agent must not use it again. */
     public void giveBack(final ClientChannel channel, final SessionEnd reason) {
         channel.end(reason);
         if (!left.offer(channel)) {
@@ -52,18 +43,14 @@ public final class Handover {
         }
     }
 
-    /**
-     * A client whose answers have a way. The admission agent's thread, which does not touch it again.
-     *
-     * @param channel of the client
-     */
+    /** Passes a connected client to the serving agent. The admission agent must not use it until it is returned. */
     public void admit(final ClientChannel channel) {
         if (!admitted.offer(channel)) {
             throw new IllegalStateException("the queue of admitted clients is full: capacity=" + admitted.capacity());
         }
     }
 
-    /** A client that left. The admission agent's thread. @return or null */
+    /** Returns the next client whose session has ended, or null. The admission agent's thread. */
     public ClientChannel pollLeft() {
         return left.poll();
     }

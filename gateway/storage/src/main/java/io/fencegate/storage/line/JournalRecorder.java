@@ -11,7 +11,7 @@ import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.SyncProgress;
 import io.fencegate.storage.session.SessionIdentity;
 
-/** The journal, as the law appends to it and waits for it. The line's thread; does not allocate. */
+/** Connects the fencing rules to a single gateway's journal and fence log. Event loop only; does not allocate. */
 final class JournalRecorder implements Recorder, SyncProgress {
     private final Journal journal;
     private final JournalAppender appender;

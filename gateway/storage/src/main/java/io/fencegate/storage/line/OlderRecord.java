@@ -15,11 +15,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A place for one record of an older segment: the line says which one, the replay agent fills it in.
- *
+ * A slot for one record of an older segment. The event loop requests the record, and the replay agent fetches it.
+ * Methods are for the event loop unless they say otherwise.
  * <pre>
- *   GONE, FOUND, DAMAGED, UNREADABLE --want--> WANTED --fetch--> GONE, FOUND, DAMAGED, UNREADABLE
- *                                      line           replays
+ *   GONE, FOUND, DAMAGED, UNREADABLE --request--> REQUESTED --fetch--> GONE, FOUND, DAMAGED, UNREADABLE
  * </pre>
  */
 final class OlderRecord {
@@ -35,28 +34,28 @@ final class OlderRecord {
     private final RecordRef record = new RecordRef();
     private Session asker;
 
-    /** The line's thread: this record is wanted by a session. */
+    /** Requests a record for a session. */
     void want(final RecordRef wanted, final Session session) {
         record.set(wanted.generation(), wanted.position(), wanted.locator());
         asker = session;
         state.setRelease(WANTED);
     }
 
-    /** The line's thread: whether this place is, or was last, for this record. */
+    /** Returns whether this slot holds, or is fetching, this record. */
     boolean isFor(final RecordRef wanted) {
         return record.position() == wanted.position()
                 && record.generation() == wanted.generation()
                 && record.locator() == wanted.locator();
     }
 
-    /** Any thread: whether the record was looked for. */
+    /** Returns whether no fetch is pending. Any thread. */
     boolean isFetched() {
         return state.getAcquire() != WANTED;
     }
 
     /**
-     * The line's thread: a session has seen it. Once who asked has, this place may serve another record; only what was found
-     * is worth keeping until then.
+     * Notes that a session has used the result. The slot is free once its requester has. A record that was found stays
+     * cached until the slot is reused; a failure does not.
      */
     void seen(final Session session) {
         if (asker == session || isFree()) {
@@ -67,22 +66,22 @@ final class OlderRecord {
         }
     }
 
-    /** The line's thread: a session takes no answers now, and keeps no place from others. */
+    /** Drops the claim of a session that is back-pressured, so that it does not keep the slot from others. */
     void leave(final Session session) {
         asker = asker == session ? null : asker;
     }
 
-    /** The line's thread: whether nobody waits for this record, or nobody who is there any more. */
+    /** Returns whether no fetch is pending and no live session waits for the result. */
     boolean isFree() {
         return isFetched() && (asker == null || asker.state() == SessionState.ENDED);
     }
 
-    /** The line's thread, once it is fetched: false if there is a {@link #refusal} instead. */
+    /** After the fetch, returns false if there is a {@link #refusal} instead of a record. */
     boolean isFound() {
         return state.getPlain() == FOUND;
     }
 
-    /** The line's thread, once it is fetched and not found: why it cannot be told. */
+    /** After a failed fetch, returns the verdict for the read. */
     Verdict refusal() {
         switch (state.getPlain()) {
             case DAMAGED:
@@ -94,12 +93,12 @@ final class OlderRecord {
         }
     }
 
-    /** The line's thread, once it is found. */
+    /** Returns the payload, once it is found. */
     DirectBuffer payload() {
         return payload;
     }
 
-    /** The replay agent's thread: looks for the record if it is wanted. */
+    /** Reads the record if it is requested. The replay agent's thread. */
     int fetch(final StoredRecords stored, final RecordView view, final Consumer<RuntimeException> onFailure) {
         if (state.getAcquire() != WANTED) {
             return 0;
@@ -107,7 +106,7 @@ final class OlderRecord {
         try {
             state.setRelease(isRead(stored, view) ? FOUND : GONE);
         } catch (final JournalCorruptException damaged) {
-            // One client's question must not end the service of all others.
+            // One client's read must not stop the gateway for all others.
             onFailure.accept(damaged);
             state.setRelease(DAMAGED);
         } catch (final UncheckedIOException unreadable) {

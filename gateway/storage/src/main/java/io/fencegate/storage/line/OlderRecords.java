@@ -8,13 +8,14 @@ import io.fencegate.storage.session.SessionState;
 import java.util.function.Consumer;
 
 /**
- * Records of older segments on their way to the line, which opens no file and waits for no disk: it says which one it
- * wants, and finds it here in a later turn. What was read lately stays, until its place is needed.
+ * Fetches records of older segments for the event loop, which must not open files or wait for a disk. The event loop
+ * requests a record, the replay agent reads it, and a later duty cycle finds it here. A record stays cached until its
+ * slot is needed.
  *
- * <p>Neither side waits for the other; after warm-up the line's does not allocate.
+ * <p>Neither thread waits for the other. After warm-up the event loop's side does not allocate.
  */
 public final class OlderRecords {
-    /** Records that may be on their way at a time. */
+    /** The most fetches that can be in progress. */
     static final int PLACES = 8;
 
     private final OlderRecord[] places = new OlderRecord[PLACES];
@@ -22,7 +23,7 @@ public final class OlderRecords {
     private int placeNext;
     private Session first;
 
-    /** Takes the memory of every place. */
+    /** Allocates all slots. */
     public OlderRecords() {
         for (int i = 0; i < PLACES; i++) {
             places[i] = new OlderRecord();
@@ -30,13 +31,11 @@ public final class OlderRecords {
     }
 
     /**
-     * Looks for a record, and asks for it if it is not here. Who found no place gets the next one, before those who were just
-     * served ask again. The line's thread.
+     * Looks up a record, and requests it if it is not cached. A session that found no free slot gets the next one,
+     * ahead of the sessions that were just served. Event loop only.
      *
-     * @param session that waits for it
-     * @param record that is wanted
-     * @return the place where it was looked for, kept until it is {@linkplain OlderRecord#seen seen}; null while it is on its
-     *     way, or waits for a place
+     * @return the slot with the result, which is reserved until {@link OlderRecord#seen}; null while the fetch is in
+     *     progress or waits for a slot
      */
     OlderRecord find(final Session session, final RecordRef record) {
         int free = PLACES;
@@ -65,11 +64,7 @@ public final class OlderRecords {
         return null;
     }
 
-    /**
-     * A session takes no answers now: nobody waits for its sake. The line's thread.
-     *
-     * @param session whose client does not read
-     */
+    /** Drops all claims of a session that is back-pressured, so that others do not wait for it. Event loop only. */
     void leave(final Session session) {
         giveWay(session);
         for (final OlderRecord place : places) {
@@ -81,7 +76,7 @@ public final class OlderRecords {
         first = first == session ? null : first;
     }
 
-    /** Whether the line waits for a record. Any thread. @return true until all were looked for */
+    /** Returns whether any fetch is pending. Any thread. */
     public boolean isAnyWanted() {
         for (final OlderRecord place : places) {
             if (!place.isFetched()) {
@@ -92,11 +87,10 @@ public final class OlderRecords {
     }
 
     /**
-     * Brings what is wanted. The replay agent's thread.
+     * Reads the requested records. The replay agent's thread.
      *
-     * @param stored records of the journal
-     * @param onFailure is told of a record that is damaged or cannot be read now; who asked for it is refused
-     * @return records that were looked for
+     * @param onFailure receives the error for a damaged or unreadable record, whose read is then refused
+     * @return the number of fetches
      */
     public int fetch(final StoredRecords stored, final Consumer<RuntimeException> onFailure) {
         int work = 0;

@@ -9,16 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the media driver for counters, and waits for each for as long as the driver lives, which Aeron watches meanwhile. A
- * process that was killed while it told the driver something, as the gateway before this one may have been, holds up
- * everybody behind it until the driver believes it dead. Aeron's own calls give up just then.
+ * Allocates counters, and waits for each for as long as Aeron considers the media driver alive. A process that is
+ * killed while it sends a command, such as the previous gateway, blocks all later commands until the driver times it
+ * out. Aeron's blocking calls would give up at just that time.
  *
- * <p>The thread that launches the gateway, before another one runs Aeron's conductor.
+ * <p>Used by the thread that launches the gateway, before another thread runs Aeron's conductor.
  */
 public final class PatientDriver {
     private static final Logger LOGGER = LoggerFactory.getLogger(PatientDriver.class);
 
-    /** A driver that nobody holds up has answered long before. */
+    /** A driver that is not stalled responds much sooner. */
     private static final long TOLD_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -26,11 +26,6 @@ public final class PatientDriver {
     private final Aeron aeron;
     private boolean isTold;
 
-    /**
-     * A driver that nobody else asks meanwhile.
-     *
-     * @param aeron client of the driver
-     */
     public PatientDriver(final Aeron aeron) {
         this.aeron = aeron;
     }
@@ -38,9 +33,6 @@ public final class PatientDriver {
     /**
      * Adds a counter.
      *
-     * @param typeId of the counter
-     * @param label for people
-     * @return the counter
      * @throws AeronException if the driver is dead, or this thread is interrupted
      */
     public AtomicCounter addCounter(final int typeId, final String label) {

@@ -6,8 +6,9 @@ import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * How far a client has read its answers, by the media driver's counter: of the client itself, or over UDP of its receiver's window.
- * What a publication may send says less: that rises by large steps, which a slow reader needs long for.
+ * How far a client has read its responses, from the media driver's counters: the subscriber position over IPC, and the
+ * sender position, which the receiver's window limits, over UDP. The publication's limit is too coarse for this,
+ * because it advances in steps that take a slow reader a long time.
  *
  * <p>One thread at a time; does not allocate.
  */
@@ -20,18 +21,13 @@ public final class ReadPosition {
     private final ExclusivePublication answers;
     private int counterId = NOT_SOUGHT;
 
-    /**
-     * Nothing is looked for before it is asked for.
-     *
-     * @param counters of the media driver
-     * @param answers to the client, connected
-     */
+    /** Creates a reader for a connected publication. The counter is looked up on first use. */
     public ReadPosition(final CountersReader counters, final ExclusivePublication answers) {
         this.counters = counters;
         this.answers = answers;
     }
 
-    /** How far it has read. @return in bytes; {@link Long#MAX_VALUE} if nobody reads any more */
+    /** Returns the position in bytes, or {@link Long#MAX_VALUE} if the reader is gone. */
     public long get() {
         if (counterId == NOT_SOUGHT) {
             counterId = find();

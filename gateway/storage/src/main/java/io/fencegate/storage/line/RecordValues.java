@@ -17,36 +17,18 @@ public final class RecordValues {
     private final RaisedFence fence = new RaisedFence();
     private final Refusal refusal = new Refusal();
 
-    /**
-     * Describes a raised fence without a label or principal.
-     *
-     * @param handle of the resource
-     * @param open that raised the fence
-     * @return the record's values
-     */
+    /** Describes a raised fence without a label or principal. */
     public RaisedFence of(final int handle, final OpenRequest open) {
         return fence.grant(handle, open.token(), open.clientId(), open.seal())
                 .name(open.nameBuffer(), open.nameOffset(), open.nameLength());
     }
 
-    /**
-     * Describes a raised fence.
-     *
-     * @param handle of the resource
-     * @param open that raised the fence
-     * @param identity of the session that sent the open
-     * @return the record's values
-     */
+    /** Describes a raised fence, with the identity of the session that sent the open. */
     public RaisedFence of(final int handle, final OpenRequest open, final SessionIdentity identity) {
         return of(handle, open).identity(identity.label(), identity.principal());
     }
 
-    /**
-     * Describes a refusal.
-     *
-     * @param refused the request
-     * @return the record's values
-     */
+    /** Describes a refusal. */
     public Refusal of(final RefusedRequest refused) {
         refusal.request(refused.verdict().code(), refused.token(), refused.sequence(), refused.clientId())
                 .identity(refused.identity().label(), refused.identity().principal());

@@ -11,7 +11,7 @@ import io.fencegate.storage.session.Answer;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.Session;
 
-/** Encodes refusals straight into the log of the client's publication. The line's thread; does not allocate. */
+/** Encodes refusals directly in the client's term buffer. Event loop only; does not allocate. */
 final class RefusalPublisher implements Outlet {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OpenRefusedEncoder openRefused = new OpenRefusedEncoder();
@@ -20,11 +20,6 @@ final class RefusalPublisher implements Outlet {
     private final BufferClaim claim = new BufferClaim();
     private final ResponseTarget way;
 
-    /**
-     * Speaks to one client after the other.
-     *
-     * @param way to the client whose turn it is
-     */
     RefusalPublisher(final ResponseTarget way) {
         this.way = way;
     }

@@ -10,12 +10,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Puts the fragments of one client's messages together, and stops reading while its session has no room for an answer, or the journal none for its record.
- * Unlike Aeron's own assemblers it never takes more memory than the longest message needs: of a longer one it keeps the
- * beginning and counts the rest. Parts out of their order, which only who writes frames by hand can send, are no message: what
- * ends with one is malformed.
+ * Reassembles one client's fragmented messages. It leaves a message unread while the session has no room for a
+ * response, or the journal none for its record.
  *
- * <p>The line's thread; takes its buffer at the first fragmented message.
+ * <p>Unlike Aeron's assemblers, its memory is bounded: of an oversized message it keeps the first part and counts the
+ * rest. A message whose fragments are out of order, which only hand-written frames can cause, is malformed.
+ *
+ * <p>Event loop only. Allocates its buffer at the first fragmented message.
  */
 final class RequestAssembler implements ControlledFragmentHandler {
     private final Session session;
@@ -28,13 +29,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
     private boolean isBroken;
     private Intake intake = Intake.ALL;
 
-    /**
-     * Assembles for one session.
-     *
-     * @param session that sends
-     * @param requests takes whole messages
-     * @param messageLengthMax longest message that is kept whole, in bytes
-     */
+    /** Creates an assembler that keeps up to {@code messageLengthMax} bytes of a message. */
     RequestAssembler(final Session session, final RequestDecoder requests, final int messageLengthMax) {
         this.session = session;
         this.requests = requests;
@@ -46,7 +41,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
         return !isBegun && !isBroken;
     }
 
-    /** What is read from now on. */
+    /** Sets which requests may be read. */
     void intake(final Intake now) {
         intake = now;
     }
@@ -78,7 +73,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
                                 : RequestDecoder.templateId(message, 0, this.length));
     }
 
-    /** Nothing more can be read of the client: it hears so, if there is room for that, and leaves. */
+    /** Handles an unreadable stream: refuses it as malformed, if there is room for a response, and ends the session. */
     void onUnreadable() {
         if (session.isRead()) {
             requests.onMessage(session, message, 0, 0, 0);
@@ -105,7 +100,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
         final int kept = Math.min(length, messageLengthMax - this.length);
         message.putBytes(this.length, buffer, offset, kept);
         this.length += kept;
-        // Whoever sends without an end must not come round to a length that is taken.
+        // Saturate, so that an endless message cannot overflow to a valid length.
         lengthSent = (int) Math.min(Integer.MAX_VALUE, (long) lengthSent + length);
         if (isEnd) {
             requests.onMessage(session, message, 0, this.length, lengthSent);

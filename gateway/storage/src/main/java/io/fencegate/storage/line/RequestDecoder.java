@@ -58,7 +58,7 @@ final class RequestDecoder {
         handler = next;
     }
 
-    /** Template of a message as far as it can be told; 0 if it is too short for that. */
+    /** Returns a message's template ID, or 0 if it is shorter than a header. */
     static int templateId(final DirectBuffer buffer, final int offset, final int length) {
         return length < WireLimits.HEADER_LENGTH
                 ? 0
@@ -67,14 +67,11 @@ final class RequestDecoder {
     }
 
     /**
-     * Decodes one message.
+     * Decodes one message, and passes it to the handler.
      *
-     * @param session that sent it; its answers have room
-     * @param buffer that holds it
-     * @param offset of its first byte
-     * @param length of what the buffer holds of it, in bytes
-     * @param lengthSent of the message as it was sent: more than {@code length} if it is longer than any write that is
-     *     accepted
+     * @param session the sender, which must have room for a response
+     * @param length the bytes of the message that the buffer holds
+     * @param lengthSent the message's full length, which exceeds {@code length} if it was oversized and truncated
      */
     void onMessage(
             final Session session,

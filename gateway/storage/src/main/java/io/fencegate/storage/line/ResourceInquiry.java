@@ -9,15 +9,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One question at a time about a resource: asked by the replay agent, and answered by the line in its next turn, for the
- * fences are the line's alone.
- *
+ * A lookup in the fence table, which only the event loop may read, on behalf of the replay agent. One lookup is in
+ * progress at a time. Methods are for the replay agent unless they say otherwise.
  * <pre>
- *   FREE --ask--> ASKED --answer--> ANSWERED --done--> FREE
- *       replays         line                replays
+ *   FREE --ask--> REQUESTED --answer--> COMPLETED --done--> FREE
+ *      replay agent        event loop          replay agent
  * </pre>
  *
- * <p>Neither side waits for the other; does not allocate.
+ * <p>Neither thread waits for the other; does not allocate.
  */
 public final class ResourceInquiry {
     private static final int FREE = 0;
@@ -36,11 +35,8 @@ public final class ResourceInquiry {
     private long position;
 
     /**
-     * Asks, if nothing is being asked. The replay agent's thread.
-     *
-     * @param buffer that holds the name
-     * @param length of the name, in bytes
-     * @return false if another question is not done
+     * Requests a lookup of the name in the buffer's first {@code length} bytes. Returns false if another is in
+     * progress.
      */
     public boolean ask(final DirectBuffer buffer, final int length) {
         if (isAbandoned && isAnswered()) {
@@ -56,11 +52,10 @@ public final class ResourceInquiry {
     }
 
     /**
-     * Answers, if something is being asked. The line's thread.
+     * Performs the requested lookup, if there is one. Event loop only.
      *
-     * @param fences that know the resource
-     * @param positionLast of the journal's last record
-     * @return work done
+     * @param positionLast the position of the journal's last record
+     * @return the work count
      */
     public int answer(final FenceTable fences, final long positionLast) {
         if (state.getAcquire() != ASKED) {
@@ -80,48 +75,48 @@ public final class ResourceInquiry {
         return 1;
     }
 
-    /** Whether a question awaits its answer. The event loop's thread. @return true until {@link #answer} */
+    /** Returns whether a lookup is waiting for {@link #answer}. Event loop only. */
     public boolean isAsked() {
         return state.getAcquire() == ASKED;
     }
 
-    /** Whether the answer is there: only then may it be read. The replay agent's thread. @return true until {@link #done} */
+    /** Returns whether the result is available. It may be read only from then until {@link #done}. */
     public boolean isAnswered() {
         return state.getAcquire() == ANSWERED;
     }
 
-    /** Who asked is gone, and will not read the answer. The replay agent's thread. */
+    /** Discards the result when it arrives, because its requester is gone. */
     public void abandon() {
         isAbandoned = true;
     }
 
-    /** The answer was read: something else may be asked. The replay agent's thread. */
+    /** Releases the result, so that another lookup may be requested. */
     public void done() {
         isAbandoned = false;
         state.setRelease(FREE);
     }
 
-    /** The resource. @return its handle, or {@link FenceTable#NO_HANDLE} if it was never opened */
+    /** Returns the resource's handle, or {@link FenceTable#NO_HANDLE} if it has no fence. */
     public int handle() {
         return handle;
     }
 
-    /** Where the last accepted record stands. @return position 0 if there is none */
+    /** Returns the location of the resource's last accepted record; its position is 0 if there is none. */
     public RecordRef last() {
         return last;
     }
 
-    /** Token of the last accepted record. @return only where there is one */
+    /** Returns the token of the last accepted record; valid only if there is one. */
     public long lastToken() {
         return lastToken;
     }
 
-    /** Sequence of the last accepted record. @return only where there is one */
+    /** Returns the sequence of the last accepted record; valid only if there is one. */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /** Position of the journal's last record of any kind, as the line answered. @return from 1 */
+    /** Returns the position of the journal's last record of any kind at the time of the lookup. */
     public long position() {
         return position;
     }

@@ -45,13 +45,12 @@ final class ResponsePublisher implements Outlet {
     private final FenceTable fences;
 
     /**
-     * Speaks to one client after the other.
+     * Creates the publisher.
      *
-     * @param way to the client whose turn it is
-     * @param facts that a welcome tells
-     * @param journal that holds the records which reads ask for
-     * @param older records that it does not have at hand
-     * @param fences that know which record of a resource is the last one
+     * @param facts the fields of a {@code Welcome}
+     * @param journal reads records of the current segment
+     * @param older fetches records of older segments
+     * @param fences locates each resource's last record
      */
     ResponsePublisher(
             final ResponseTarget way,
@@ -106,7 +105,7 @@ final class ResponsePublisher implements Outlet {
 
     private Result lastRecord(final Session session, final Answer answer, final long durablePosition) {
         if (way.publication().availableWindow() <= 0) {
-            // Reading and verifying a record that cannot leave, turn by turn, would slow down everybody.
+            // Reading and verifying a record in every cycle, without being able to send it, would slow all clients.
             older.leave(session);
             return Result.BLOCKED;
         }
@@ -128,7 +127,7 @@ final class ResponsePublisher implements Outlet {
             fetched.seen(session);
             answer.refreshLastRecord(fences);
             if (ref.position() != positionGone) {
-                // Retention may have removed it since then: the last record of now is as good an answer.
+                // Retention may have removed it after a newer write. The newer record is an equally valid response.
                 return Result.WAITS;
             }
             answer.requestRefused(refusal, answer.correlationId(), answer.templateId());
@@ -136,7 +135,7 @@ final class ResponsePublisher implements Outlet {
         }
         final Result result = lastRecord(answer, fetched.payload());
         if (result == Result.SENT) {
-            // Not before: who gets its place would make this session wait for the disk again.
+            // Not earlier: if the slot were reused, this session would have to wait for the disk again.
             fetched.seen(session);
         }
         return result;

@@ -4,7 +4,7 @@ import io.aeron.ExclusivePublication;
 
 /** The session to which the publishers are sending responses. Event loop only. */
 final class ResponseTarget {
-    /** Payload that one client is sent in one turn before its other reads wait for the next one, in bytes. */
+    /** The payload bytes that one client is sent in one duty cycle, after which its other reads wait for the next. */
     static final int PAYLOAD_PER_TURN = 16 << 10;
 
     private ExclusivePublication publication;
@@ -12,11 +12,7 @@ final class ResponseTarget {
     private int transports;
     private boolean isIpc;
 
-    /**
-     * The next client.
-     *
-     * @param publication that leads to it
-     */
+    /** Switches to another client's publication. */
     void to(final ExclusivePublication publication) {
         this.publication = publication;
         payloadSent = 0;
@@ -40,17 +36,16 @@ final class ResponseTarget {
         return taken;
     }
 
-    /** So many bytes of a record were copied for the client whose turn it is. */
+    /** Counts payload bytes that were copied for the current client. */
     void sent(final int payloadLength) {
         payloadSent += payloadLength;
     }
 
-    /** Whether another record may be copied for the client in this turn: others wait for theirs. */
+    /** Returns whether another record may be copied for the current client in this duty cycle. */
     boolean hasRoomInTurn() {
         return payloadSent < PAYLOAD_PER_TURN;
     }
 
-    /** The way to the client whose turn it is. @return its publication */
     ExclusivePublication publication() {
         return publication;
     }

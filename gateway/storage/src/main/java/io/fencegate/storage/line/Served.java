@@ -8,15 +8,15 @@ import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
 
 /**
- * What recovery hands to the line: from then on it is the line's.
+ * The recovered state with which the event loop starts to serve. After the handover, the event loop owns it.
  *
- * @param fences rebuilt from the journal
- * @param sealer that verifies opens
- * @param journal open for appends
- * @param durability at which answers may leave
- * @param appended tells the sync agent how far the line has come
- * @param payloadLengthMax longest payload that is accepted, in bytes
- * @param scope the tokens and names that the gateway takes
+ * @param fences the fence table, rebuilt from the journal
+ * @param sealer verifies opens
+ * @param journal the journal, open for appends
+ * @param durability the level that a record must reach before a response reports it
+ * @param appended publishes the position to sync
+ * @param payloadLengthMax the maximum payload length in bytes
+ * @param scope the token issuer and the partition that the gateway serves
  */
 public record Served(
         FenceTable fences,
@@ -26,7 +26,7 @@ public record Served(
         AppendedPosition appended,
         int payloadLengthMax,
         GatewayScope scope) {
-    /** Creates the parts of a gateway with {@link GatewayScope#DEFAULT}. */
+    /** Creates the state of a gateway with {@link GatewayScope#DEFAULT}. */
     public Served(
             final FenceTable fences,
             final Sealer sealer,

@@ -1,5 +1,6 @@
 /**
- * Internal: the single-threaded event loop, which decodes requests, appends records and publishes responses.
+ * Internal: the single-threaded event loop, which decodes requests, appends records and publishes responses. In
+ * released names, "line" means this event loop and "answer" means a response.
  *
  * <p>Only the types marked "Public API" are intended for applications.
  */

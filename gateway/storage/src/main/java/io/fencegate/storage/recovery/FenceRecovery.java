@@ -8,7 +8,10 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import org.agrona.DirectBuffer;
 
-/** Fills the fence table with what the journal remembers. Pure; the thread that opens the journal. */
+/**
+ * Fills the fence table with the fences that recovery finds. Performs no I/O; runs on the thread that opens the
+ * journal.
+ */
 public final class FenceRecovery implements RecoveryHandler {
     private final OpenRequest fence = new OpenRequest();
     private final RecordRef lastRecord = new RecordRef();
@@ -18,12 +21,12 @@ public final class FenceRecovery implements RecoveryHandler {
     private final Runnable begun;
 
     /**
-     * Fills a table.
+     * Creates the handler.
      *
-     * @param fences empty
-     * @param directory of the journal, to be named in errors
-     * @param hasKey whether the gateway can verify seals
-     * @param begun run before anything is read: by then the journal's lock is ours
+     * @param fences an empty table
+     * @param directory the journal directory, for error messages
+     * @param hasKey whether sealed fences are allowed: the gateway has a seal key, or an external issuer
+     * @param begun runs once the journal is locked, before anything is read
      */
     public FenceRecovery(
             final OffHeapFenceTable fences, final String directory, final boolean hasKey, final Runnable begun) {

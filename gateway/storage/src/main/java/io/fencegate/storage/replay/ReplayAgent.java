@@ -13,19 +13,18 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Sends the records of resources to clients that ask for them, and fetches what the line does not have at hand: whatever
- * may wait for a file happens here, never on the line.
+ * Serves replays, and fetches records of older segments for the event loop. All reads that may block on a file happen
+ * here.
  *
- * <p>A thread of its own; no allocation per record.
+ * <p>Has its own thread; does not allocate per record.
  */
 public final class ReplayAgent implements Agent {
-    /** Name of the agent that replays and its thread. */
     public static final String ROLE_NAME = "gate-replay";
 
-    /** Replays that may run at a time. */
+    /** The most replays that run at once. */
     public static final int REPLAYS_MAX = 32;
 
-    /** Clients that may be there at a time: some more, that are told that there is no room. */
+    /** The most connected clients. Those above {@link #REPLAYS_MAX} are refused with {@code SESSION_LIMIT}. */
     public static final int CHANNELS_MAX = REPLAYS_MAX + 16;
 
     private static final long REST_US = 50;
@@ -41,15 +40,7 @@ public final class ReplayAgent implements Agent {
     private long replays;
     private boolean isBusy;
 
-    /**
-     * Nobody has come.
-     *
-     * @param source of the records; closed with this agent
-     * @param handover brings clients that come and takes those that leave
-     * @param errands between the line and this agent
-     * @param counters of replays
-     * @param clock that only rises
-     */
+    /** Creates the agent, which closes {@code source} when it stops. */
     public ReplayAgent(
             final ReplaySource source,
             final Handover handover,
@@ -69,7 +60,7 @@ public final class ReplayAgent implements Agent {
         Background.enter(REST_US, () -> false);
     }
 
-    /** Whether a client is there or has come, or the line wants a record. Any thread. @return false if nobody waits */
+    /** Returns whether a client is connected or waiting, or the event loop has requested a record. Any thread. */
     public boolean hasWork() {
         return hasClients || handover.hasAdmitted() || errands.older().isAnyWanted();
     }
@@ -117,11 +108,11 @@ public final class ReplayAgent implements Agent {
 
     private int serveClients(final long nowNs) {
         int work = 0;
-        // Who has waited longest comes first to what is had once in a while.
+        // Oldest first, so that the client that has waited longest gets the next rate-limited reader.
         int i = 0;
         while (i < clients.size()) {
             final ReplayClient client = clients.get(i);
-            // Sessions of the line wait for what it fetches: no longer than one client's turn.
+            // Sessions wait for these fetches, so run them after each client.
             work += client.work(nowNs) + fetch();
             Background.rest();
             final SessionEnd due = client.endDue(nowNs);

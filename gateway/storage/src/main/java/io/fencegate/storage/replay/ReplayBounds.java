@@ -6,13 +6,7 @@ import io.fencegate.storage.durability.Durability;
 /** How much of a journal may be replayed to clients. Called by the replay agent's thread. */
 @FunctionalInterface
 public interface ReplayBounds {
-    /**
-     * Returns the bounds of a single gateway.
-     *
-     * @param journal that is being written
-     * @param durability the level at which records must be durable
-     * @return the bounds
-     */
+    /** Returns the bounds of a single gateway, whose records must be durable at the given level. */
     static ReplayBounds of(final Journal journal, final Durability durability) {
         return durability == Durability.DISK ? journal::syncedPosition : journal::position;
     }

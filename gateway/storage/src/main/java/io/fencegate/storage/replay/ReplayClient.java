@@ -23,26 +23,25 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * One client and its replay. What does not get through stops the reader of this client, and nobody else's.
- *
+ * One client's replay. Back pressure stops only this client's reader.
  * <pre>
- *   REQUEST_AWAITED --Replay--> RESOURCE_SOUGHT --the line answers--> READING --all is sent--> ENDING
- *          `--------------------------`-------- refused -----------------`------------------------^
+ *   REQUEST_AWAITED --Replay--> LOOKING_UP --lookup completed--> READING --all sent--> ENDING
+ *          `------------------------`---------- refused ------------`--------------------^
  * </pre>
  *
- * <p>The replay agent's thread; no allocation per record.
+ * <p>The replay agent's thread; does not allocate per record.
  */
 final class ReplayClient implements AutoCloseable {
-    /** Records that are read of the journal for one client in one turn, wanted or not. */
+    /** The most journal records that one duty cycle reads for one client, whether or not they match. */
     static final int RECORDS_PER_TURN = 64;
 
-    /** Who follows a resource that has no record yet asks for it once in so long, in nanoseconds. */
+    /** The interval between lookups while a client follows a resource that has no record yet. */
     private static final long ASK_INTERVAL_NS = 100_000_000L;
 
-    /** A durable record that does not come in so long is damaged, in nanoseconds; a new file may be seen a second late. */
+    /** A durable record that stays unreadable for this long is damaged. A new file may be noticed a second late. */
     private static final long MISSING_NS = 3_000_000_000L;
 
-    /** Whether what it reads is still a part of the journal is asked once in so long, in nanoseconds. */
+    /** The interval between checks that retention has not removed the segment being read. */
     private static final long KEPT_INTERVAL_NS = 10_000_000_000L;
 
     private final RecordHandler records = this::onRecord;
@@ -80,13 +79,10 @@ final class ReplayClient implements AutoCloseable {
     private boolean isEndSaid;
 
     /**
-     * A client that has come.
+     * Creates the replay of a client that has connected.
      *
-     * @param channel of the client
-     * @param number of this replay, positive
-     * @param hasRoom whether another replay may run; else the client is told that none may
-     * @param source of the records
-     * @param inquiry at the line
+     * @param number the replay's session number, positive
+     * @param hasRoom false if the request is to be refused with {@code SESSION_LIMIT}
      */
     ReplayClient(
             final ClientChannel channel,
@@ -103,7 +99,7 @@ final class ReplayClient implements AutoCloseable {
         publisher = new ReplayPublisher(channel.answers());
     }
 
-    /** Goes on as far as this turn goes. */
+    /** Runs one duty cycle, and returns the work count. */
     int work(final long nowNs) {
         if (!source.isServing()) {
             end(Verdict.RECOVERING, 0);
@@ -133,7 +129,7 @@ final class ReplayClient implements AutoCloseable {
         }
     }
 
-    /** However slowly a client reads, the disk gets back what retention has removed. */
+    /** Closes files that retention has removed, so that a slow client cannot keep their disk space in use. */
     private void letGoOfRemoved(final long nowNs) {
         if (state == ReplayState.ENDING) {
             CloseHelper.close(reader);
@@ -169,7 +165,7 @@ final class ReplayClient implements AutoCloseable {
         if (!publisher.flush()) {
             final long read = channel.read().get();
             if (read > readPosition) {
-                // Slowly, but it takes records.
+                // The client is slow, but it is reading.
                 readPosition = read;
                 session.unblocked();
             }
@@ -259,7 +255,10 @@ final class ReplayClient implements AutoCloseable {
         }
     }
 
-    /** Retention has left this one record of the resource by itself, and nothing stands between it and the journal's end. */
+    /**
+     * Sends the resource's last record, which retention has kept apart from the removed history, and continues at the
+     * journal's end.
+     */
     private void beginWithLast(final RecordRef last, final long nowNs) {
         final long token = inquiry.lastToken();
         final long sequence = inquiry.lastSequence();
@@ -272,18 +271,18 @@ final class ReplayClient implements AutoCloseable {
             if (source.stored().read(last.generation(), last.position(), last.locator(), lastRecord)) {
                 publisher.putRecord(lastRecord);
             } else if (last.position() != positionGone) {
-                // It may be the last one no more: then the line will tell of a later one.
+                // It may have been superseded. The next lookup would then return a later one.
                 positionGone = last.position();
                 return;
             } else if (!isAny || !request.isFollowing()) {
-                // A cut has taken it. Only who follows, from wherever it begins, may wait for the next write.
+                // It was truncated. Only a follower without a start position may wait for the next write.
                 end(Verdict.TRIMMED, reader.positionFirst());
                 return;
             }
         }
         open(inquiry.position() + 1, nowNs);
         if (reader.positionFirst() > inquiry.position() + 1) {
-            // Retention was faster than this read, and what is gone may be of this resource.
+            // Retention overtook this read, and may have removed records of this resource.
             end(Verdict.TRIMMED, reader.positionFirst());
         } else {
             state = ReplayState.READING;
@@ -327,7 +326,7 @@ final class ReplayClient implements AutoCloseable {
                 && progress.report(reader.position(), source.durablePosition(), nowNs);
     }
 
-    /** Nothing was read, though something is there: either it comes in a moment, or never. */
+    /** Notes that a durable record could not be read. It either appears shortly, or the journal is damaged. */
     private void missed(final long nowNs) {
         if (!isMissing) {
             isMissing = true;
@@ -368,22 +367,22 @@ final class ReplayClient implements AutoCloseable {
         return 1;
     }
 
-    /** Why this replay is over now; null while it goes on. */
+    /** Returns why the session must end now, or null. */
     SessionEnd endDue(final long nowNs) {
         final Session session = channel.session();
         if (channel.answers().isConnected()) {
-            // Who follows has nothing to say: that it still listens is enough.
+            // A following client sends nothing, so its connection counts as a keep-alive.
             session.heard(nowNs);
         }
         if (channel.requests().isClosed()) {
             return SessionEnd.CLIENT_GONE;
         }
         final SessionEnd due = session.endDue(nowNs);
-        // Who is refused has asked, however long the gateway took to hear it.
+        // A refused client did send its request, however late the gateway read it.
         return due == SessionEnd.NO_HELLO && state == ReplayState.ENDING ? null : due;
     }
 
-    /** Why the gateway refused this replay, or broke it off; null if it did not. */
+    /** Returns the verdict with which the gateway refused or aborted this replay, or null. */
     Verdict refusal() {
         return verdict == Verdict.FOUND ? null : verdict;
     }
@@ -392,7 +391,7 @@ final class ReplayClient implements AutoCloseable {
         return channel;
     }
 
-    /** There is one inquiry for all: who does not need the answer any more must not keep it. */
+    /** All replays share one lookup, so one that no longer needs the result must release it. */
     private void letInquiryGo() {
         if (isAsking) {
             isAsking = false;

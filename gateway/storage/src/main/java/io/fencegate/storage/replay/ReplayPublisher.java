@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes what one client is told, a message at a time, and keeps it until it gets through.
+ * Encodes one client's replay messages one at a time, and keeps each until it is sent.
  *
  * <p>The replay agent's thread; does not allocate.
  */
@@ -32,7 +32,7 @@ final class ReplayPublisher {
         message = keeper.message();
     }
 
-    /** Sends what was put; false while it does not get through, and nothing else may be put. */
+    /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     boolean flush() {
         return keeper.flush();
     }

@@ -11,9 +11,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a client wants replayed. Decoded as strictly as every request: nothing is read before its length is checked.
+ * A decoded {@code Replay} request. As with every request, nothing is read before its length is checked.
  *
- * <p>The replay agent's thread; filled once.
+ * <p>The replay agent's thread; decoded once.
  */
 final class ReplayRequest {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -26,7 +26,7 @@ final class ReplayRequest {
     private long sequence;
     private short mode;
 
-    /** Takes a request in; false if the message is none. */
+    /** Returns false if the message is not a valid request. */
     boolean decode(final DirectBuffer buffer, final int offset, final int length) {
         if (length < WireLimits.HEADER_LENGTH) {
             return false;
@@ -62,17 +62,17 @@ final class ReplayRequest {
         return true;
     }
 
-    /** Whether a record of this identity, or an earlier one, is where to begin. */
+    /** Returns whether a record is at or after the requested token and sequence. */
     boolean isWanted(final long recordToken, final long recordSequence) {
         return recordToken > token || recordToken == token && recordSequence >= sequence;
     }
 
-    /** Whether this is the very record that was asked for. */
+    /** Returns whether a record has exactly the requested token and sequence. */
     boolean isFirst(final long recordToken, final long recordSequence) {
         return recordToken == token && recordSequence == sequence;
     }
 
-    /** Whether it says by token and sequence where to begin. */
+    /** Returns whether the request names its first record by token and sequence. */
     boolean hasFirst() {
         return token != 0;
     }
@@ -89,7 +89,7 @@ final class ReplayRequest {
         return clientId;
     }
 
-    /** Where to begin; 0: wherever history does. */
+    /** Returns the start position, or 0 for the oldest retained record. */
     long position() {
         return position;
     }

@@ -20,15 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal as replays read it: from its files, as any other process could, and not beyond what is durable.
+ * The journal as replays read it: from its files, as another process would, and only up to the durable position.
  *
  * <p>The replay agent's thread.
  */
 public final class ReplaySource implements AutoCloseable {
-    /** A reader, and its memory, is taken once in so long, in nanoseconds: who comes and goes in a loop costs no more. */
+    /**
+     * The least time between opening two readers, which bounds the allocation caused by clients that reconnect in a
+     * loop.
+     */
     static final long OPEN_INTERVAL_NS = 50_000_000L;
 
-    /** Files that retention has removed are let go of once in so long, in nanoseconds. */
+    /** The interval at which files that retention has removed are closed. */
     private static final long TEND_INTERVAL_NS = 10_000_000_000L;
 
     private static final int TOLD_MAX = 100;
@@ -45,15 +48,7 @@ public final class ReplaySource implements AutoCloseable {
     private long tendedNs;
     private final Set<String> told = new HashSet<>();
 
-    /**
-     * Opens no file yet.
-     *
-     * @param journal that is being written
-     * @param directory of the journal
-     * @param durability at which a record may be told of
-     * @param errors told of records that cannot be told
-     * @param nowNs of a clock that only rises, in nanoseconds
-     */
+    /** Creates a single gateway's source, which sends records once they are durable at the given level. */
     public ReplaySource(
             final Journal journal,
             final Path directory,
@@ -64,13 +59,11 @@ public final class ReplaySource implements AutoCloseable {
     }
 
     /**
-     * Opens no file yet.
+     * Creates a source without opening any file.
      *
-     * @param journal that is being written
-     * @param directory of the journal
-     * @param bounds how much of it may be sent
+     * @param bounds how much of the journal may be sent
      * @param errors receives failures to read a record
-     * @param nowNs of a monotonic clock, in nanoseconds
+     * @param nowNs the time of a monotonic clock
      */
     public ReplaySource(
             final Journal journal,
@@ -87,17 +80,12 @@ public final class ReplaySource implements AutoCloseable {
         tendedNs = nowNs;
     }
 
-    /** Up to where records may be told of. */
+    /** Returns the last position that may be sent. */
     long durablePosition() {
         return bounds.durablePosition();
     }
 
-    /**
-     * Restricts replays to one partition's names. Call it before the replay agent starts.
-     *
-     * @param only the gateway's partition
-     * @return this
-     */
+    /** Restricts replays to one partition's names, and returns this. Call it before the replay agent starts. */
     public ReplaySource of(final Partition only) {
         partition = only;
         return this;
@@ -111,7 +99,7 @@ public final class ReplaySource implements AutoCloseable {
         return bounds.isServing();
     }
 
-    /** Gives the disk the space back of records that were read and are removed now. */
+    /** Periodically closes the files that retention has removed, to free their disk space. */
     void tend(final long nowNs) {
         if (nowNs - tendedNs >= TEND_INTERVAL_NS) {
             tendedNs = nowNs;
@@ -119,12 +107,11 @@ public final class ReplaySource implements AutoCloseable {
         }
     }
 
-    /** What is said of a record that is durable, and does not come. */
+    /** Returns the exception for a durable record that cannot be read. */
     JournalCorruptException missing(final long position) {
         return new JournalCorruptException(directory.toString(), position, "a durable record cannot be read");
     }
 
-    /** Whether a reader may be opened now. */
     boolean mayOpen(final long nowNs) {
         return nowNs - openedNs >= OPEN_INTERVAL_NS;
     }
@@ -140,14 +127,17 @@ public final class ReplaySource implements AutoCloseable {
                 .open();
     }
 
-    /** The generation of the last record that retention has removed, or 0. */
+    /** Returns the generation of the last record that retention has removed, or 0. */
     long generationTrimmed() {
         try (TrimmedHistory history = TrimmedHistory.open(new JournalDirectory(directory))) {
             return history.checkpoint().generation();
         }
     }
 
-    /** Says why a record cannot be told, once for all who ask for it; of very many the error log alone tells. */
+    /**
+     * Reports an unreadable record to the error log. The first {@value #TOLD_MAX} distinct messages are also logged,
+     * once each.
+     */
     void tell(final RuntimeException cause) {
         errors.onError(cause);
         if (told.size() < TOLD_MAX && told.add(String.valueOf(cause.getMessage()))) {
@@ -158,7 +148,7 @@ public final class ReplaySource implements AutoCloseable {
         }
     }
 
-    /** Records by their locator. */
+    /** Returns the reader for records by locator. */
     StoredRecords stored() {
         return stored;
     }

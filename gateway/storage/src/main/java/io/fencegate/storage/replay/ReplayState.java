@@ -1,13 +1,13 @@
 package io.fencegate.storage.replay;
 
-/** How far a replay has come. Immutable; any thread. */
+/** The steps of a replay. */
 enum ReplayState {
-    /** The client has not said what it wants. */
+    /** The client has not sent its request. */
     REQUEST_AWAITED,
-    /** The line is asked for the resource. */
+    /** The event loop is looking up the resource. */
     RESOURCE_SOUGHT,
     /** Records are read and sent. */
     READING,
-    /** Nothing more is read; the last message is on its way. */
+    /** Nothing more is read, and the last message is being sent. */
     ENDING
 }

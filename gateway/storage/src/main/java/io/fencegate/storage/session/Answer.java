@@ -5,13 +5,13 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * One pending answer: what it says as plain fields, and what must be durable before it may leave. Fields that its kind
- * does not have are 0.
+ * A pending response: its fields, and the positions that must be durable before it is sent. Fields that its kind does
+ * not have are 0.
  *
- * <p>Mutable and reused; the line's thread.
+ * <p>Mutable and reused; event loop only.
  */
 public final class Answer {
-    /** Stands for a message whose template could not be read. */
+    /** The template ID for a message whose header could not be read. */
     public static final int NO_TEMPLATE = 0;
 
     private final RecordRef record = new RecordRef();
@@ -33,25 +33,13 @@ public final class Answer {
     private long positionNeeded;
     private long fenceOffsetNeeded;
 
-    /**
-     * Answers a hello; waits for nothing.
-     *
-     * @param correlationId of the hello
-     */
+    /** Makes this the response to a hello. It waits for nothing. */
     public void welcome(final long correlationId) {
         begin(AnswerKind.WELCOME, Verdict.ACCEPTED);
         this.correlationId = correlationId;
     }
 
-    /**
-     * Answers an open once its fence is on disk.
-     *
-     * @param correlationId of the open
-     * @param handle of the resource
-     * @param token of the open
-     * @param clientId of the open
-     * @param fenceOffset that must be synced
-     */
+    /** Makes this the response to an open. It waits until the fence log is synced up to {@code fenceOffset}. */
     public void open(
             final long correlationId, final int handle, final long token, final long clientId, final long fenceOffset) {
         begin(AnswerKind.OPENED, Verdict.OPENED);
@@ -62,13 +50,7 @@ public final class Answer {
         fenceOffsetNeeded = fenceOffset;
     }
 
-    /**
-     * Refuses an open; waits for nothing.
-     *
-     * @param verdict that refuses
-     * @param correlationId of the open
-     * @param token of the open
-     */
+    /** Makes this the refusal of an open. It waits for nothing. */
     public void openRefused(final Verdict verdict, final long correlationId, final long token) {
         begin(AnswerKind.OPEN_REFUSED, verdict);
         this.correlationId = correlationId;
@@ -76,11 +58,9 @@ public final class Answer {
     }
 
     /**
-     * Adds the grant that fences the caller of a refused open.
+     * Adds the grant that fences the sender of a refused open.
      *
-     * @param token of that grant
-     * @param clientId of that grant
-     * @param proof that it was opened, 0 without a key
+     * @param proof shows that this grant was opened; 0 without a key
      */
     public void fencedBy(final long token, final long clientId, final long proof) {
         fenceToken = token;
@@ -89,13 +69,9 @@ public final class Answer {
     }
 
     /**
-     * Acknowledges a write once its record is durable.
+     * Makes this the acknowledgement of a write. It waits until {@code position} is durable.
      *
-     * @param verdict ACCEPTED or DUPLICATE
-     * @param handle of the resource
-     * @param token of the write
-     * @param sequence of the write
-     * @param position that must be durable
+     * @param verdict {@code ACCEPTED} or {@code DUPLICATE}
      */
     public void writeAccepted(
             final Verdict verdict, final int handle, final long token, final long sequence, final long position) {
@@ -106,14 +82,7 @@ public final class Answer {
         positionNeeded = position;
     }
 
-    /**
-     * Refuses a write; waits for nothing.
-     *
-     * @param verdict that refuses
-     * @param handle of the write
-     * @param token of the write
-     * @param sequence of the write
-     */
+    /** Makes this the refusal of a write. It waits for nothing. */
     public void writeRefused(final Verdict verdict, final int handle, final long token, final long sequence) {
         begin(AnswerKind.WRITE_REFUSED, verdict);
         this.handle = handle;
@@ -122,11 +91,11 @@ public final class Answer {
     }
 
     /**
-     * Adds what a refused writer needs to know.
+     * Adds the details of a refused write.
      *
-     * @param fenceToken where the caller's token is not the fence, else 0
-     * @param fenceClientId of that fence, else 0
-     * @param sequenceExpected where that is why, else 0
+     * @param fenceToken the fence, if it differs from the write's token, else 0
+     * @param fenceClientId the holder of that fence, else 0
+     * @param sequenceExpected the next sequence, for {@code SEQUENCE_GAP}, else 0
      */
     public void writeExpected(final long fenceToken, final long fenceClientId, final long sequenceExpected) {
         this.fenceToken = fenceToken;
@@ -135,13 +104,8 @@ public final class Answer {
     }
 
     /**
-     * Answers a read once its record is durable: the record that is the resource's last one now. If that is a
-     * deletion, the response is {@code NO_RECORD}.
-     *
-     * @param correlationId of the read
-     * @param templateId of the read
-     * @param fences that remember the record
-     * @param handle of the resource
+     * Makes this the response to a read, with the resource's current last record. It waits until that record is
+     * durable. If the record is a deletion, the response is {@code NO_RECORD}.
      */
     public void lastRecord(final long correlationId, final int templateId, final FenceTable fences, final int handle) {
         final boolean hasRecord = fences.hasRecord(handle);
@@ -159,11 +123,7 @@ public final class Answer {
         positionNeeded = record.position();
     }
 
-    /**
-     * Points a read at the record that is the last one now. If the resource has been deleted, it becomes a refusal.
-     *
-     * @param fences that hold the resource
-     */
+    /** Points a read at the resource's current last record. If the resource has been deleted, it becomes a refusal. */
     public void refreshLastRecord(final FenceTable fences) {
         if (isOf(fences)) {
             lastRecord(correlationId, templateId, fences, handle);
@@ -172,11 +132,7 @@ public final class Answer {
         }
     }
 
-    /**
-     * Notes which resource has the handle now. Call it after {@link #open}.
-     *
-     * @param fences that hold the resource
-     */
+    /** Notes which resource has the handle now. Call it after {@link #open}. */
     public void bind(final FenceTable fences) {
         incarnation = fences.incarnation(handle);
     }
@@ -187,11 +143,10 @@ public final class Answer {
     }
 
     /**
-     * Refuses a request that has no refusal of its own; waits for nothing.
+     * Makes this the refusal of a request that has no refusal message of its own. It waits for nothing.
      *
-     * @param verdict that refuses
-     * @param correlationId of the request, 0 where it could not be read
-     * @param templateId of the request, {@link #NO_TEMPLATE} where it could not be read
+     * @param correlationId the request's correlation ID, or 0 if it was not read
+     * @param templateId the request's template ID, or {@link #NO_TEMPLATE} if it was not read
      */
     public void requestRefused(final Verdict verdict, final long correlationId, final int templateId) {
         begin(AnswerKind.REQUEST_REFUSED, verdict);
@@ -203,11 +158,7 @@ public final class Answer {
         fenceOffsetNeeded = Math.max(fenceOffsetNeeded, fenceOffset);
     }
 
-    /**
-     * Fills in the state that an OPENED tells of.
-     *
-     * @param fences that remember it
-     */
+    /** Copies the resource's current state into an {@code OPENED}. */
     void tellState(final FenceTable fences) {
         sequenceLast = fences.sequenceLast(handle);
         crc = fences.runningCrc(handle);
@@ -216,93 +167,86 @@ public final class Answer {
         fences.lastRecord(handle, record);
     }
 
-    /**
-     * Whether everything that this answer waits for is durable.
-     *
-     * @param durablePosition of the journal
-     * @param fenceOffsetSynced of the fence log
-     * @return true if it may leave
-     */
+    /** Returns whether everything that this response waits for is durable. */
     boolean isReady(final long durablePosition, final long fenceOffsetSynced) {
         return positionNeeded <= durablePosition && fenceOffsetNeeded <= fenceOffsetSynced;
     }
 
-    /** What this answer says. @return its kind */
     public AnswerKind kind() {
         return kind;
     }
 
-    /** The rule that decided. @return the verdict */
     public Verdict verdict() {
         return verdict;
     }
 
-    /** Of the request. @return 0 where there was none */
+    /** Returns the request's correlation ID, or 0 if it has none. */
     public long correlationId() {
         return correlationId;
     }
 
-    /** Of the request; in a LAST_RECORD of the record. @return the token */
+    /** Returns the request's token or, in a {@code LAST_RECORD}, the record's. */
     public long token() {
         return token;
     }
 
-    /** Of the write; in a LAST_RECORD or OPENED of the last accepted record. @return the sequence */
+    /**
+     * Returns the write's sequence or, in a {@code LAST_RECORD} or {@code OPENED}, that of the last accepted record.
+     */
     public long sequence() {
         return sequence;
     }
 
-    /** Of the open. @return the clientId */
+    /** Returns the open's clientId. */
     public long clientId() {
         return clientId;
     }
 
-    /** Of the resource. @return the handle */
     public int handle() {
         return handle;
     }
 
-    /** Of the refused request, or of the read. @return or {@link #NO_TEMPLATE} */
+    /** Returns the template ID of the read or the refused request, or {@link #NO_TEMPLATE}. */
     public int templateId() {
         return templateId;
     }
 
-    /** Last accepted sequence under the token of an OPENED. @return 0 if none */
+    /** In an {@code OPENED}, returns the last sequence accepted under its token, or 0. */
     public long sequenceLast() {
         return sequenceLast;
     }
 
-    /** Sequence that the gateway waits for, in a WRITE_REFUSED. @return 0 where that is not why */
+    /** In a {@code WRITE_REFUSED} for a sequence gap, returns the expected sequence; in other refusals, 0. */
     public long sequenceExpected() {
         return sequenceLast;
     }
 
-    /** Token of the last accepted record, in an OPENED. @return 0 if there is none */
+    /** In an {@code OPENED}, returns the token of the last accepted record, or 0. */
     public long lastToken() {
         return lastToken;
     }
 
-    /** Running CRC in an OPENED, CRC of the payload in a LAST_RECORD. @return the CRC */
+    /** Returns the running CRC in an {@code OPENED}, and the payload's CRC in a {@code LAST_RECORD}. */
     public int crc() {
         return crc;
     }
 
-    /** Token that fences the caller. @return 0 where none does */
+    /** Returns the token that fences the sender, or 0. */
     public long fenceToken() {
         return fenceToken;
     }
 
-    /** Client of the grant that fences the caller. @return 0 where none does */
+    /** Returns the clientId of the grant that fences the sender, or 0. */
     public long fenceClientId() {
         return fenceClientId;
     }
 
-    /** Proof of the grant that fences the caller. @return 0 without a key */
+    /** Returns the proof of the grant that fences the sender, or 0 without a key. */
     public long proof() {
         return proof;
     }
 
-    /** The record that the answer tells of. @return to be filled or read; position 0 if there is none */
+    /** Returns the mutable reference to the record that this response reports; its position is 0 if there is none. */
     public RecordRef record() {
         return record;
     }

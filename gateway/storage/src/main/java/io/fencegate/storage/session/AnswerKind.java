@@ -1,19 +1,19 @@
 package io.fencegate.storage.session;
 
-/** What an answer says: one value per message that a gateway sends. Immutable; any thread. */
+/** The kind of a response: one value for each message that a gateway sends to a session. */
 public enum AnswerKind {
-    /** The session stands. */
+    /** The session is established. */
     WELCOME,
-    /** An open that waits for its fence; what it says is decided when it leaves. */
+    /** An open that waits for its fence to be durable. Its verdict is decided again when it is sent. */
     OPENED,
     /** An open was refused. */
     OPEN_REFUSED,
-    /** A write was accepted, now or before. */
+    /** A write was accepted, or is a duplicate of one that was. */
     WRITE_ACCEPTED,
     /** A write was refused. */
     WRITE_REFUSED,
     /** The last accepted record of a resource. */
     LAST_RECORD,
-    /** A hello, a read, or bytes that are no request, were refused. */
+    /** A hello or a read was refused, or a message was malformed. */
     REQUEST_REFUSED
 }

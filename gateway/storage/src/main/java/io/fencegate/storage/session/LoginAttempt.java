@@ -11,27 +11,26 @@ import io.fencegate.core.login.LoginHello;
 import io.fencegate.core.login.LoginPlace;
 
 /**
- * The one login that a client may try on its connection. Before it nothing else is heard of the client.
- *
+ * The single login attempt of a connection. No other request is served before it succeeds.
  * <pre>
- *   AWAITED --name--> CHALLENGED --proof--> LET_IN
- *    |   ^ |               |
- *    `---' `---------------`--> REFUSED
+ *   AWAITED --name--> CHALLENGED --proof--> AUTHENTICATED
+ *    |   ^ |              |
+ *    `---' `--------------`--> REFUSED
  *   another request, once: LOGIN_REQUIRED
  * </pre>
  *
- * <p>Nonces come in as arguments. One thread.
+ * <p>One thread. Nonces are passed in.
  */
 public final class LoginAttempt {
-    /** How far a login has come. */
+    /** The steps of a login. */
     public enum State {
-        /** The client has not said who it is. */
+        /** The client has not sent its name. */
         AWAITED,
-        /** It is to show that it knows its secret. */
+        /** The client has to prove that it knows its secret, or to acknowledge the server's signature. */
         CHALLENGED,
-        /** It has. */
+        /** The login has succeeded. */
         LET_IN,
-        /** It may not try again on this connection. */
+        /** The login has failed, and cannot be retried on this connection. */
         REFUSED
     }
 
@@ -43,21 +42,17 @@ public final class LoginAttempt {
     private NamePrefix prefix;
     private Principal claimed;
 
-    /**
-     * A client that has said nothing.
-     *
-     * @param credentials as they stand when it says its name
-     */
+    /** Creates an attempt. The credentials are read when the client sends its name. */
     public LoginAttempt(final Credentials credentials) {
         this.credentials = credentials;
     }
 
     /**
-     * The client says who it is.
+     * Handles the client's name and nonce.
      *
-     * @param bytes any
-     * @param nonce drawn by lot, {@link LoginHello#NONCE_LENGTH} bytes
-     * @return null: {@link #challenge()} is the answer; else why it is refused
+     * @param bytes the message, not validated yet
+     * @param nonce {@link LoginHello#NONCE_LENGTH} random bytes
+     * @return the refusal, or null if {@link #challenge()} is to be sent
      */
     public Verdict onLogin(final byte[] bytes, final byte[] nonce) {
         final LoginHello hello = LoginHello.decode(bytes);
@@ -73,10 +68,10 @@ public final class LoginAttempt {
     }
 
     /**
-     * The client shows that it knows its secret, or does not.
+     * Handles the client's proof, or its acknowledgement of the signature.
      *
-     * @param bytes any
-     * @return null: it is let in, or stays CHALLENGED until it acknowledges {@link #signature()}; else why it is refused
+     * @param bytes the message, not validated yet
+     * @return the refusal, or null if the client is authenticated or has yet to acknowledge {@link #signature()}
      */
     public Verdict onProof(final byte[] bytes) {
         if (state != State.CHALLENGED || signature == null && !check.accepts(bytes)) {
@@ -87,7 +82,9 @@ public final class LoginAttempt {
         return null;
     }
 
-    /** The client asks for something else. @return LOGIN_REQUIRED; the first time it may log in then */
+    /**
+     * Refuses any other request with {@code LOGIN_REQUIRED}. The client may still log in if this was its first message.
+     */
     public Verdict onOther() {
         if (state == State.AWAITED && !isTold) {
             isTold = true;
@@ -101,27 +98,26 @@ public final class LoginAttempt {
         return verdict;
     }
 
-    /** How far it has come. @return the state */
     public State state() {
         return state;
     }
 
-    /** What the client must know to prove who it is. @return null before it has said its name */
+    /** Returns the challenge, or null before the client has sent its name. */
     public LoginChallenge challenge() {
         return check == null ? null : check.challenge();
     }
 
-    /** With what the names begin that the client may use. @return null before it has said its name */
+    /** Returns the prefix of the names that the client may use, or null before it has sent its name. */
     public NamePrefix prefix() {
         return prefix;
     }
 
-    /** Who logged in. @return {@link Principal#ANONYMOUS} until the client is let in */
+    /** Returns the principal, which is {@link Principal#ANONYMOUS} until the login has succeeded. */
     public Principal principal() {
         return state == State.LET_IN ? claimed : Principal.ANONYMOUS;
     }
 
-    /** The server signature that the client has yet to acknowledge. @return null if there is none */
+    /** Returns the server signature that the client has yet to acknowledge, or null. */
     public byte[] signature() {
         return signature == null ? null : signature.clone();
     }

@@ -5,10 +5,10 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * Decides an open at the moment at which its answer leaves, and lets every other answer pass. Its fence is on disk by
- * then. The session owns the resource from the moment at which the answer is out, and not before.
+ * Decides an open's final verdict when its response is sent, and passes other responses through. By then its fence is
+ * durable, but another open may have overtaken it. The session owns the resource only once the response is sent.
  *
- * <p>The line's thread.
+ * <p>Event loop only.
  */
 public final class OpenGate implements Outlet {
     private final FenceTable fences;
@@ -17,27 +17,18 @@ public final class OpenGate implements Outlet {
     private final Decided decided;
     private final RecordRef last = new RecordRef();
 
-    /** Is told what became of opens. Called by the thread that releases answers. */
+    /** Receives the final verdicts of opens, on the event loop. */
     @FunctionalInterface
     public interface Decided {
         /**
-         * An open was answered, or is about to be refused.
+         * Called once per open: after {@code OPENED} is sent, or before {@code OPEN_REFUSED} is.
          *
-         * @param session that asked
-         * @param answer OPENED or OPEN_REFUSED
-         * @param handle of the resource
+         * @param handle the resource's handle, or {@link FenceTable#NO_HANDLE} if its fence has been reclaimed
          */
         void onOpenDecided(Session session, Answer answer, int handle);
     }
 
-    /**
-     * Stands before the way to the client.
-     *
-     * @param fences that decide
-     * @param proof for those that are refused
-     * @param next takes what may leave
-     * @param decided is told once of each open
-     */
+    /** Creates a gate in front of the sink {@code next}. */
     public OpenGate(final FenceTable fences, final FenceProof proof, final Outlet next, final Decided decided) {
         this.fences = fences;
         this.proof = proof;
@@ -61,7 +52,7 @@ public final class OpenGate implements Outlet {
 
         final Verdict verdict = fences.opened(handle, answer.token(), answer.clientId(), session.number());
         if (verdict != Verdict.OPENED) {
-            // At once, for it tells of no record, and the one who has the resource now writes on and on.
+            // Refuse at once: the refusal reports no record, so it need not wait for the new owner's writes.
             answer.openRefused(verdict, answer.correlationId(), answer.token());
             proof.tell(handle, answer);
             decided.onOpenDecided(session, answer, handle);

@@ -1,25 +1,23 @@
 package io.fencegate.storage.session;
 
-/** Where answers go that may leave. Called by the thread that releases them: the line's. */
+/** A sink for responses that are ready to be sent. Event loop only. */
 @FunctionalInterface
 public interface Outlet {
-    /** What became of an answer. Immutable; any thread. */
+    /** The outcome of offering a response. */
     enum Result {
-        /** It left. */
+        /** The response was sent. */
         SENT,
-        /** It waits for something that is not durable or not at hand yet, or for the next turn. */
+        /** The response waits for a record to become durable or to be fetched, or for the next duty cycle. */
         WAITS,
-        /** The way to the client is blocked. */
+        /** The client's response channel is back-pressured. */
         BLOCKED
     }
 
     /**
-     * An answer whose turn it is, and whose needs are met.
+     * Offers a session's oldest pending response. Unless the result is {@code SENT}, it is offered again later.
      *
-     * @param session that it answers
-     * @param answer to be sent; may be turned into a refusal if it is an open or a read
-     * @param durablePosition of the journal at the gateway's level
-     * @return what became of it; whatever is not SENT is offered again
+     * @param answer the response; the sink may turn that of an open or a read into a refusal
+     * @param durablePosition the journal position that is durable at the gateway's level
      */
     Result onAnswer(Session session, Answer answer, long durablePosition);
 }

@@ -1,8 +1,8 @@
 package io.fencegate.storage.session;
 
 /**
- * The write that a client says is waiting for its next open. It affects no verdict, and is only journaled if that open is
- * refused. Mutable and reused by the event loop.
+ * Describes the write that a client will send after its next open. It affects no verdict, and is only journaled if that
+ * open is refused. Mutable and reused by the event loop.
  */
 public final class PendingWrite {
     private long token;
@@ -30,22 +30,15 @@ public final class PendingWrite {
         sequence = 0;
     }
 
-    /**
-     * Checks that a write is stored and belongs to an open.
-     *
-     * @param openToken the open's token
-     * @return whether it does
-     */
+    /** Returns whether a write is stored and has the given open's token. */
     public boolean belongsTo(final long openToken) {
         return sequence > 0 && token == openToken;
     }
 
-    /** {@return the write's sequence} */
     public long sequence() {
         return sequence;
     }
 
-    /** {@return the payload's length in bytes} */
     public int payloadLength() {
         return payloadLength;
     }

@@ -3,10 +3,9 @@ package io.fencegate.storage.session;
 import io.fencegate.core.fence.FenceTable;
 
 /**
- * Which refusals are journaled: so many of one resource in one second, {@link #RESOURCES_PER_SECOND} times as many of all
- * together, and a count of those left out. All names that have no handle count as one resource. Eight bytes per resource,
- * which the fence table keeps:
- *
+ * Rate-limits journaled refusals, and counts those that are omitted. The limit is per resource and second, and
+ * {@link #RESOURCES_PER_SECOND} times as high for all resources together. Names without a handle count as one resource.
+ * The fence table stores eight bytes for each resource:
  * <pre>
  *   63           32 31     20 19           0
  *  +---------------+---------+--------------+
@@ -14,10 +13,10 @@ import io.fencegate.core.fence.FenceTable;
  *  +---------------+---------+--------------+
  * </pre>
  *
- * <p>The line's thread.
+ * <p>Event loop only.
  */
 public final class RefusalLimit {
-    /** Resources that may use up their share in one second: who walks over all of them fills no disk either. */
+    /** Bounds the total, so that a client that cycles through all resources cannot fill the disk either. */
     public static final int RESOURCES_PER_SECOND = 32;
 
     private static final int OMITTED_BITS = 20;
@@ -32,12 +31,7 @@ public final class RefusalLimit {
     private long second;
     private int countOfAll;
 
-    /**
-     * Makes a limit.
-     *
-     * @param fences that keeps what was counted
-     * @param perSecond refusals of one resource that are journaled in one second, 1 to 4,095
-     */
+    /** Creates a limit of {@code perSecond} refusals per resource, from 1 to 4,095. */
     public RefusalLimit(final FenceTable fences, final int perSecond) {
         if (perSecond < 1 || perSecond > COUNT_MAX) {
             throw new IllegalArgumentException(
@@ -48,11 +42,10 @@ public final class RefusalLimit {
     }
 
     /**
-     * Whether a refusal may be journaled; counts it as left out if not.
+     * Returns whether a refusal may be journaled, and otherwise counts it as omitted.
      *
-     * @param handle of the resource, or {@link FenceTable#NO_HANDLE}
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @return true if it may
+     * @param handle the resource's handle, or {@link FenceTable#NO_HANDLE}
+     * @param nowNs the time of a monotonic clock
      */
     public boolean tryJournal(final int handle, final long nowNs) {
         beginSecond(nowNs / NANOS_PER_SECOND & 0xFFFF_FFFFL);
@@ -76,11 +69,7 @@ public final class RefusalLimit {
         }
     }
 
-    /**
-     * Counts a refusal as left out that was allowed but for which the journal had no room.
-     *
-     * @param handle of the resource, or {@link FenceTable#NO_HANDLE}
-     */
+    /** Counts a refusal as omitted that was within the limit, but did not fit in the journal. */
     public void omit(final int handle) {
         final long state = state(handle);
         if ((state & OMITTED_MAX) < OMITTED_MAX) {
@@ -88,12 +77,7 @@ public final class RefusalLimit {
         }
     }
 
-    /**
-     * Refusals of a resource that were left out since the last one that was journaled; forgets them.
-     *
-     * @param handle of the resource, or {@link FenceTable#NO_HANDLE}
-     * @return count, at most 1,048,575
-     */
+    /** Returns and resets a resource's count of omitted refusals, which saturates at 1,048,575. */
     public int takeOmitted(final int handle) {
         final long state = state(handle);
         remember(handle, state & ~(long) OMITTED_MAX);

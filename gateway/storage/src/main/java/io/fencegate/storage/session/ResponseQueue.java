@@ -13,11 +13,7 @@ public final class ResponseQueue {
     private int count;
     private boolean isBlocked;
 
-    /**
-     * Makes every place.
-     *
-     * @param capacity answers that may be pending, positive
-     */
+    /** Creates a queue for {@code capacity} pending responses, which must be positive. */
     public ResponseQueue(final int capacity) {
         if (capacity < 1) {
             throw new IllegalArgumentException("response queue capacity must be positive: capacity=" + capacity);
@@ -29,26 +25,24 @@ public final class ResponseQueue {
         }
     }
 
-    /** Whether a request can be answered at all. @return false if it must not be read yet */
+    /** Returns whether any slot is free, including the extra one. If not, no request may be read. */
     public boolean hasRoom() {
         return count <= capacity;
     }
 
-    /** Whether as many answers are pending as may. @return true if the next answer must be OVERLOADED */
+    /** Returns whether the limit is reached, so that the next response must be {@code OVERLOADED}. */
     public boolean isFull() {
         return count >= capacity;
     }
 
-    /** Answers that wait. @return count */
     public int size() {
         return count;
     }
 
     /**
-     * The place of the next answer, to be filled before {@link #add()}.
+     * Returns the next slot, to be filled before {@link #add()}.
      *
-     * @return the place
-     * @throws IllegalStateException if there is no room: an impossible state, see {@link #hasRoom()}
+     * @throws IllegalStateException unless {@link #hasRoom()}
      */
     public Answer reserve() {
         if (!hasRoom()) {
@@ -57,7 +51,7 @@ public final class ResponseQueue {
         return places[at(count)];
     }
 
-    /** The reserved place is filled: the answer waits for its turn. */
+    /** Queues the response in the reserved slot. */
     public void add() {
         count++;
     }
@@ -75,13 +69,11 @@ public final class ResponseQueue {
     }
 
     /**
-     * Lets answers go, the oldest first, until one is not ready or does not get through.
+     * Offers responses to a sink, oldest first, until one is not ready or is not sent.
      *
-     * @param session whose answers these are
-     * @param durablePosition of the journal at the gateway's level
-     * @param fenceOffsetSynced of the fence log
-     * @param outlet that takes them
-     * @return answers that left
+     * @param durablePosition the journal position that is durable at the gateway's level
+     * @param fenceOffsetSynced the fence log offset that is durable
+     * @return the number of responses sent
      */
     public int release(
             final Session session, final long durablePosition, final long fenceOffsetSynced, final Outlet outlet) {

@@ -6,9 +6,9 @@ import io.fencegate.core.fence.FenceTable;
 import org.agrona.DirectBuffer;
 
 /**
- * One client's stay at the gateway: its number, its pending answers, and when it was last heard.
+ * One client's session: its number, its pending responses and its timeouts. All times are of one monotonic clock.
  *
- * <p>The thread of the agent that serves the client: the line's, or the one that replays.
+ * <p>Used by the thread that serves the client: the event loop or the replay agent.
  */
 public final class Session {
     private static final long NOT_BLOCKED = Long.MAX_VALUE;
@@ -28,23 +28,12 @@ public final class Session {
     private long heardNs;
     private long blockedSinceNs = NOT_BLOCKED;
 
-    /**
-     * A client has come that may use every name, and has not said who it is.
-     *
-     * @param limits that it is held to
-     * @param nowNs of a clock that only rises, in nanoseconds
-     */
+    /** Creates an anonymous session that may use every name. */
     public Session(final SessionLimits limits, final long nowNs) {
         this(limits, nowNs, NamePrefix.NONE);
     }
 
-    /**
-     * A client has come and has not said who it is.
-     *
-     * @param limits that it is held to
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @param prefix with which the names begin that it may use
-     */
+    /** Creates an anonymous session that may use the names with the given prefix. */
     public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix) {
         this(limits, nowNs, prefix, Principal.ANONYMOUS);
     }
@@ -52,10 +41,8 @@ public final class Session {
     /**
      * Creates the session of a client that has been admitted and has not sent its hello.
      *
-     * @param limits that it is held to
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @param prefix with which the names begin that it may use
-     * @param principal under which it logged in, or {@link Principal#ANONYMOUS}
+     * @param prefix the prefix of the names that it may use
+     * @param principal its login principal, or {@link Principal#ANONYMOUS}
      */
     public Session(final SessionLimits limits, final long nowNs, final NamePrefix prefix, final Principal principal) {
         this.limits = limits;
@@ -66,12 +53,7 @@ public final class Session {
         heardNs = nowNs;
     }
 
-    /**
-     * The client said who it is.
-     *
-     * @param number of this session, never used before
-     * @param clientId of the client
-     */
+    /** Establishes the session after its hello, under a number that no other session has had. */
     public void welcome(final long number, final long clientId) {
         if (state != SessionState.HELLO_AWAITED || number == FenceTable.NO_SESSION) {
             throw new IllegalStateException("cannot establish the session: state=" + state + " number=" + number);
@@ -81,56 +63,34 @@ public final class Session {
         state = SessionState.ACTIVE;
     }
 
-    /**
-     * The client is told to say hello again, and has the whole time for that.
-     *
-     * @param nowNs of the same clock
-     */
+    /** Restarts the hello timeout, because the client has been told to repeat its hello. */
     public void awaitHelloAgain(final long nowNs) {
         helloAwaitedNs = nowNs;
     }
 
-    /**
-     * Something was read of the client.
-     *
-     * @param nowNs of the same clock
-     */
+    /** Restarts the session timeout, because the client has shown activity. */
     public void heard(final long nowNs) {
         heardNs = nowNs;
     }
 
-    /**
-     * How long nothing was read of the client.
-     *
-     * @param nowNs of the same clock
-     * @return nanoseconds, from 0
-     */
+    /** Returns the time since the client's last activity. */
     public long silentNs(final long nowNs) {
         return nowNs - heardNs;
     }
 
-    /**
-     * An answer was ready and did not get through.
-     *
-     * @param nowNs of the same clock
-     * @return whether the one before it did
-     */
+    /** Notes that a response met back pressure. Returns true if the session was not blocked before. */
     public boolean blocked(final long nowNs) {
         final boolean isNew = blockedSinceNs == NOT_BLOCKED;
         blockedSinceNs = isNew ? nowNs : blockedSinceNs;
         return isNew;
     }
 
-    /** The way to the client is free: an answer got through, or there is room for one that is not at hand yet. */
+    /** Notes that back pressure has ended: a response was sent, or there is room for one that is being fetched. */
     public void unblocked() {
         blockedSinceNs = NOT_BLOCKED;
     }
 
-    /**
-     * This session will end as soon as its pending answers have left.
-     *
-     * @param reason why
-     */
+    /** Stops reading requests. The session ends once its pending responses are sent. */
     public void leave(final SessionEnd reason) {
         if (state != SessionState.ENDED) {
             state = SessionState.LEAVING;
@@ -138,12 +98,7 @@ public final class Session {
         }
     }
 
-    /**
-     * Whether this session is at its end.
-     *
-     * @param nowNs of the same clock
-     * @return why, or null if it goes on
-     */
+    /** Returns why the session must end now, or null. */
     public SessionEnd endDue(final long nowNs) {
         if (blockedSinceNs != NOT_BLOCKED && nowNs - blockedSinceNs > limits.answerTimeoutNs()) {
             return SessionEnd.ANSWERS_BLOCKED;
@@ -162,59 +117,47 @@ public final class Session {
         }
     }
 
-    /**
-     * This session is over.
-     *
-     * @param reason why
-     */
+    /** Marks the session as ended. */
     public void end(final SessionEnd reason) {
         state = SessionState.ENDED;
         end = reason;
     }
 
-    /** Whether requests of this session are read now. @return false if it leaves, or has no room for an answer */
+    /** Returns whether requests may be read now: the session is not closing, and has room for a response. */
     public boolean isRead() {
         return answers.hasRoom() && (state == SessionState.HELLO_AWAITED || state == SessionState.ACTIVE);
     }
 
-    /**
-     * Whether the client may use a resource.
-     *
-     * @param name buffer that holds its name
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return false if the name does not begin as it must
-     */
+    /** Returns whether a resource name has the prefix to which this session is restricted. */
     public boolean mayUse(final DirectBuffer name, final int offset, final int length) {
         return prefix.isBeginningOf(name, offset, length);
     }
 
-    /** Whether the client may use every resource. @return true if so */
+    /** Returns whether the session may use every name. */
     public boolean mayUseAll() {
         return prefix.isEmpty();
     }
 
-    /** The pending answers. @return never another queue */
+    /** Returns the queue of pending responses, which is always the same object. */
     public ResponseQueue answers() {
         return answers;
     }
 
-    /** Where this session stands. @return its state */
     public SessionState state() {
         return state;
     }
 
-    /** Number of this session. @return {@link FenceTable#NO_SESSION} before the hello */
+    /** Returns the session's number, or {@link FenceTable#NO_SESSION} before the hello. */
     public long number() {
         return number;
     }
 
-    /** Client of this session. @return its clientId, 0 before the hello */
+    /** Returns the clientId, or 0 before the hello. */
     public long clientId() {
         return clientId;
     }
 
-    /** The client's label and principal. @return always the same object */
+    /** Returns the client's label and principal, which is always the same object. */
     public SessionIdentity identity() {
         return identity;
     }
@@ -233,12 +176,12 @@ public final class Session {
         pinnedToken = token;
     }
 
-    /** The wire version agreed at the hello. @return 0 before it */
+    /** Returns the wire version agreed at the hello, or 0 before it. */
     public int protocolVersion() {
         return protocolVersion;
     }
 
-    /** Records the wire version. @param agreed the highest that client and gateway know */
+    /** Records the highest wire version that both the client and the gateway know. */
     public void protocolVersion(final int agreed) {
         protocolVersion = agreed;
     }

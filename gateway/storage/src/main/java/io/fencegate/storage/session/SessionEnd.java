@@ -1,24 +1,24 @@
 package io.fencegate.storage.session;
 
-/** Why a session ended. Immutable; any thread. */
+/** Why a session ended. */
 public enum SessionEnd {
-    /** The client said goodbye. */
+    /** The client sent {@code Goodbye}. */
     GOODBYE,
     /** The client's publication is gone. */
     CLIENT_GONE,
-    /** Nothing was heard of the client for the session timeout. */
+    /** The client sent nothing within the session timeout. */
     SILENT,
-    /** The client never said hello. */
+    /** The client sent no {@code Hello} in time. */
     NO_HELLO,
-    /** The client took no answer for the answer timeout. */
+    /** The client read no response within the response timeout. */
     ANSWERS_BLOCKED,
-    /** The client's frames tell lengths that cannot be: nothing more can be read of it. */
+    /** The client sent a frame with an impossible length, so its stream cannot be read further. */
     FRAMES_BROKEN,
-    /** The gateway has as many sessions as it may. */
+    /** The gateway has reached its session limit. */
     SESSION_LIMIT,
-    /** Everything that a replay had to say was said. */
+    /** The last message of a replay was sent. */
     REPLAYED,
-    /** The gateway closes. */
+    /** The gateway is closing. */
     GATEWAY_CLOSED,
     /** This member of a replicated gateway no longer leads. */
     NOT_LEADER

@@ -38,12 +38,12 @@ public final class SessionIdentity {
         return true;
     }
 
-    /** The label that the client sent last. @return a view of exactly its bytes; empty if there is none */
+    /** Returns the label that the client sent last, or an empty buffer. */
     public DirectBuffer label() {
         return label;
     }
 
-    /** The name under which the client logged in. @return a view of exactly its bytes; empty without a login */
+    /** Returns the name under which the client logged in, or an empty buffer. */
     public DirectBuffer principal() {
         return principal;
     }

@@ -1,12 +1,13 @@
 package io.fencegate.storage.session;
 
 /**
- * Gives sessions their numbers: {@code generation << 32 | count}, so that none is used twice in the life of a journal.
+ * Assigns session numbers as {@code generation << 32 | count}, so that a single gateway never reuses one. In a
+ * replicated gateway each new leader counts from 1.
  *
- * <p>The line's thread.
+ * <p>Event loop only.
  */
 public final class SessionNumbers {
-    /** Highest generation that has numbers to give. */
+    /** The highest generation for which numbers are positive. */
     public static final long GENERATION_MAX = Integer.MAX_VALUE;
 
     private static final long COUNT_MAX = 0xFFFF_FFFFL;
@@ -15,10 +16,9 @@ public final class SessionNumbers {
     private long count;
 
     /**
-     * Numbers of one run of a gateway.
+     * Creates the numbers of one generation.
      *
-     * @param generation of the journal, 1 to {@link #GENERATION_MAX}
-     * @throws IllegalArgumentException if it is out of range
+     * @throws IllegalArgumentException unless the generation is 1 to {@link #GENERATION_MAX}
      */
     public SessionNumbers(final long generation) {
         if (generation < 1 || generation > GENERATION_MAX) {
@@ -29,10 +29,9 @@ public final class SessionNumbers {
     }
 
     /**
-     * The next number.
+     * Returns the next number, which is positive.
      *
-     * @return positive
-     * @throws IllegalStateException after four billion sessions in one run
+     * @throws IllegalStateException after four billion sessions in one generation
      */
     public long next() {
         if (count == COUNT_MAX) {

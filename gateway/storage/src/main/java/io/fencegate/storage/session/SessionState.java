@@ -1,13 +1,13 @@
 package io.fencegate.storage.session;
 
-/** Where a session stands. Immutable; any thread. */
+/** The lifecycle state of a session. */
 public enum SessionState {
-    /** Nobody knows who it is. */
+    /** The client has not sent a successful {@code Hello}. */
     HELLO_AWAITED,
-    /** It was welcomed. */
+    /** The session is established. */
     ACTIVE,
-    /** Nothing more is read of it; its pending answers still leave. */
+    /** No more requests are read, but the pending responses are still sent. */
     LEAVING,
-    /** It is over. */
+    /** The session has ended. */
     ENDED
 }
