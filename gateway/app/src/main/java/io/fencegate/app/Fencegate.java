@@ -54,9 +54,9 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * The door: every command of Fencegate.
+ * The main class of the command line, which lists every command.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 @Command(
         name = "fencegate",
@@ -74,30 +74,20 @@ import picocli.CommandLine.Help.Ansi;
         })
 public final class Fencegate extends Program {
     /**
-     * Every command by its name, in the order of the help. Only the one that is called is built: building all of them
-     * takes longer than most of them run.
+     * Command factories by name, in the order of the help. Only the command that is run is built, because building all
+     * of them takes longer than most of them run.
      */
     private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
 
     private Fencegate() {}
 
-    /**
-     * Runs one command and ends the process with its exit code.
-     *
-     * @param args of the command line
-     */
+    /** Runs one command and exits with its exit code. */
     public static void main(final String[] args) {
         FailStop.guardThreads();
         System.exit(run(Terminal.ofProcess(), args));
     }
 
-    /**
-     * Runs one command.
-     *
-     * @param terminal that it talks to
-     * @param args of the command line
-     * @return the exit code
-     */
+    /** Runs one command and returns its exit code. */
     public static int run(final Terminal terminal, final String... args) {
         final Terminal painted = terminal.with(ColorChoice.in(args));
         return run(() -> commandLine(painted, args), painted, args);

@@ -15,9 +15,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * What the launcher starts: a program whose first word names its command, and that does nothing without one.
+ * The base of the main classes that the launcher starts. The first argument names a subcommand, which is required.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public abstract class Program implements Callable<Integer> {
     @Spec
@@ -35,7 +35,6 @@ public abstract class Program implements Callable<Integer> {
             description = "Show the version.")
     private boolean showVersion;
 
-    /** A program that was not run. */
     protected Program() {}
 
     @Override
@@ -44,11 +43,9 @@ public abstract class Program implements Callable<Integer> {
     }
 
     /**
-     * Runs the command that is named, and tells of whatever goes wrong in a sentence.
+     * Runs the command that the arguments name, and reports any failure as a one-line message.
      *
-     * @param commands builds the program with its commands
-     * @param terminal that it talks to
-     * @param args of the command line
+     * @param commands builds the root command with its subcommands
      * @return the exit code
      */
     protected static int run(final Supplier<CommandLine> commands, final Terminal terminal, final String... args) {

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.jar.JarFile;
 
 /**
- * Loads what the short commands load, so that the launcher can have the JVM keep these classes in a form that starts
- * faster. Calls nobody and changes nothing: it asks for help, and then knocks where no one listens.
+ * The training run for class data sharing: loads the classes that short commands need, so that the launcher can archive
+ * them for a faster start. It prints the help, runs two commands that time out, and changes nothing.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 final class Rehearsal {
-    /** Classes whose jars are those of a client and of the command line. */
+    /** One class from each jar that is loaded completely. */
     private static final Class<?>[] OF_OUR_JARS = {
         Fencegate.class,
         io.fencegate.client.FencegateClient.class,
@@ -30,11 +30,9 @@ final class Rehearsal {
     private Rehearsal() {}
 
     /**
-     * Runs the rehearsal.
+     * Loads the classes and exits.
      *
-     * @param args none
      * @throws IOException if a jar cannot be read
-     * @throws URISyntaxException never: a jar is a file
      */
     public static void main(final String[] args) throws IOException, URISyntaxException {
         final Terminal silent = new Terminal(
@@ -44,7 +42,7 @@ final class Rehearsal {
                 Map.of());
         Fencegate.run(silent, "--help");
         Fencegate.run(silent, "leases", "--print-config");
-        // Port 9 is for what nobody wants to hear.
+        // Port 9 is the discard port, so no Fencegate server responds.
         Fencegate.run(silent, "leases", "--sequencer", "0=localhost:9", "--timeout", "200ms");
         Fencegate.run(silent, "read", "x", "--gateway", "aeron:udp?endpoint=localhost:9", "--timeout", "200ms");
         for (final Class<?> one : OF_OUR_JARS) {
@@ -70,7 +68,7 @@ final class Rehearsal {
         try {
             Class.forName(name.replace('/', '.'), false, Rehearsal.class.getClassLoader());
         } catch (final ClassNotFoundException | LinkageError unloadable) {
-            // It starts without it, as it would have without the rehearsal.
+            // The class is then only missing from the archive.
             return;
         }
     }

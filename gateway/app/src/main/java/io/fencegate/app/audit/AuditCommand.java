@@ -35,7 +35,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code audit DIR}: replays a journal, whether its gateway runs or not. */
+/** {@code fencegate audit}: prints, verifies or hashes a journal, whose gateway may be running. */
 @Command(
         name = "audit",
         description = {
@@ -123,11 +123,6 @@ public final class AuditCommand implements Callable<Integer> {
             description = "Output format: table (default), json or csv. --json is the same as --format json.")
     private RowFormat format;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public AuditCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
@@ -136,7 +131,7 @@ public final class AuditCommand implements Callable<Integer> {
     public Integer call() {
         format = output.json() ? RowFormat.JSON : format;
         if ((against != null || hash) && (verify || resource != null || incidents || follow)) {
-            // A hash is of whole records, and proves nothing of what stands behind them.
+            // A hash covers a fixed, unfiltered range of records, and proves nothing about later ones.
             throw new CommandException(
                     ExitCode.USAGE,
                     "--hash and --against cannot be combined with --verify, --resource, --incidents or"
@@ -197,7 +192,7 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void printRows(final Path journal, final long first, final long last, final RowPrinter rows) {
-        // Times are compared here, so that the fences before --since are seen too.
+        // The replay is not filtered by time, because the fences raised before --since must be seen too.
         final Replay replay = Replay.of(journal).positions(first, last);
         rows.earlier(new EarlierFences(journal, first, copy));
         if (resource != null) {
@@ -234,7 +229,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    /** What is good before damage is printed before the damage is told. */
+    /** Prints the intact records before any damage is reported. */
     private static void readAll(final JournalReader reader, final RecordHandler handler, final RowPrinter rows) {
         try {
             int polled;

@@ -6,19 +6,14 @@ import io.fencegate.journal.JournalReport;
 import io.fencegate.journal.recovery.JournalCorruptException;
 
 /**
- * What the verification of a journal found, for people and programs.
+ * Formats the result of a journal verification as text or JSON.
  *
- * <p>Pure functions; any thread.
+ * <p>Thread-safe.
  */
 public final class AuditReport {
     private AuditReport() {}
 
-    /**
-     * For people.
-     *
-     * @param report of the verification
-     * @return one line
-     */
+    /** Formats the report as one line. */
     public static String text(final JournalReport report) {
         final StringBuilder text = new StringBuilder(
                 report.isIntact() ? "intact: checksums, positions, token order and sequences verified:" : "VIOLATED:");
@@ -50,12 +45,6 @@ public final class AuditReport {
         return text.toString();
     }
 
-    /**
-     * For programs.
-     *
-     * @param report of the verification
-     * @return an object
-     */
     public static JsonObject json(final JournalReport report) {
         final JsonObject refusals = new JsonObject();
         report.refusalsByVerdict().forEach((code, count) -> refusals.put(verdict(code), count));
@@ -87,7 +76,7 @@ public final class AuditReport {
         return json;
     }
 
-    /** Positions have no gap behind the first one that is kept. */
+    /** Returns the number of retained records, whose positions have no gaps. */
     private static long records(final JournalReport report) {
         return Math.max(0, report.positionLast() + 1 - report.positionFirst());
     }
@@ -96,12 +85,7 @@ public final class AuditReport {
         return new JsonObject().put("file", file).put("position", position).put("reason", reason);
     }
 
-    /**
-     * The word of a verdict's code.
-     *
-     * @param code as journaled
-     * @return the verdict's name, or the code where this build knows none
-     */
+    /** Returns the name of a journaled verdict, or its code if this build does not know it. */
     static String verdict(final int code) {
         final Verdict verdict = Verdict.ofCode(code);
         return verdict == null ? "verdict" + code : verdict.name();

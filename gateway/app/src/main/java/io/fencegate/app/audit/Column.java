@@ -1,34 +1,29 @@
 package io.fencegate.app.audit;
 
-/** What the audit tells of a record, in this order. Immutable; any thread. */
+/** The columns of the audit's output, in order. */
 enum Column {
-    /** Position of the record. */
     POSITION("position", 8, true),
-    /** Generation in which it stands. */
     GENERATION("generation", 3, true),
-    /** Time of its append. */
+    /** When the record was appended. */
     TIME("time", -30, false),
-    /** What it tells: generationStarted, fenceRaised, writeAccepted, requestRefused. */
+    /** The kind of record, such as {@code fenceRaised}, {@code writeAccepted} or {@code requestRefused}. */
     KIND("kind", -17, false),
-    /** Resource that it is about. */
     RESOURCE("resource", -24, false),
-    /** Token of fence, write or refused request. */
+    /** The token of the fence, write or refused request. */
     TOKEN("token", 16, true),
-    /** First part of the token: for programs. */
+    /** The token's term; only in JSON. */
     TERM("term", 0, true),
-    /** Second part of the token: for programs. */
+    /** The token's serial; only in JSON. */
     SERIAL("serial", 0, true),
-    /** Sequence of the write. */
     SEQUENCE("sequence", 8, true),
-    /** Verdict as a word. */
     VERDICT("verdict", -16, false),
-    /** Client of fence or refused request. */
+    /** The client that raised the fence or was refused. */
     CLIENT_ID("clientId", -16, false),
-    /** Fence at the moment of a refusal. */
+    /** The fence at the time of a refusal. */
     FENCE_TOKEN("fenceToken", 16, true),
-    /** Length of the payload in bytes. */
+    /** The payload's length in bytes. */
     LENGTH("length", 6, true),
-    /** Refusals before this one that were not journaled. */
+    /** The number of refusals before this one that were not journaled. */
     OMITTED("omitted", 7, true),
     /** The token as a string, for readers that round large numbers. */
     TOKEN_TEXT("tokenText", 0, false),
@@ -52,22 +47,22 @@ enum Column {
         this.isNumber = isNumber;
     }
 
-    /** Its name in lowerCamelCase. */
+    /** Returns the column's name in lowerCamelCase. */
     String word() {
         return word;
     }
 
-    /** Characters in a table: negative where the text stands left, 0 where no table has it. */
+    /** Returns the width in a table: negative if left-aligned, and 0 if tables omit the column. */
     int width() {
         return width;
     }
 
-    /** Whether JSON has it without quotes. */
+    /** Returns whether JSON prints the value without quotes. */
     boolean isNumber() {
         return isNumber;
     }
 
-    /** Whether it holds digits that must not be read as a number. */
+    /** Returns whether the value consists of digits that must not be read as a number. */
     boolean isExact() {
         return this == TOKEN_TEXT || this == FENCE_TOKEN_TEXT;
     }

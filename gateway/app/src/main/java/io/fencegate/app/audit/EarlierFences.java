@@ -7,8 +7,8 @@ import io.fencegate.journal.recovery.RecordView;
 import java.nio.file.Path;
 
 /**
- * Finds who raised a fence before a position. It reads back only when asked, in growing steps, until it has found the
- * handle's last fence.
+ * Finds who raised a fence before a given position. It reads backwards on demand, in growing steps, until it has found
+ * the handle's last fence.
  *
  * <p>Not thread-safe.
  */
@@ -25,9 +25,9 @@ public final class EarlierFences {
     private boolean hasReadAll;
 
     /**
-     * Reads nothing yet.
+     * Creates a look-up, without reading yet.
      *
-     * @param journal its directory
+     * @param journal the journal's directory
      * @param end the first position that the caller reads itself
      * @param isCopy whether the journal may have a torn tail
      */
@@ -39,11 +39,8 @@ public final class EarlierFences {
     }
 
     /**
-     * Looks up a fence.
-     *
-     * @param handle of the resource
-     * @param token of the fence
-     * @return empty texts unless that was the handle's fence at the position, and its record is retained
+     * Returns who raised a fence. The identity is empty unless the token was the handle's fence at the position, and
+     * its record is retained.
      */
     public Identity of(final int handle, final long token) {
         while (!hasReadAll && !fences.hasFence(handle)) {

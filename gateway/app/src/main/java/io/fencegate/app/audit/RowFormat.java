@@ -2,9 +2,9 @@ package io.fencegate.app.audit;
 
 import io.fencegate.app.cli.JsonObject;
 
-/** How rows are printed: cell by cell, into a text that is used again, so that large journals print as fast as they read. */
+/** The audit's output formats. Cells are appended to a reused buffer, so that printing keeps up with reading. */
 enum RowFormat {
-    /** Columns for people. */
+    /** Aligned columns. */
     TABLE {
         @Override
         void cell(final StringBuilder row, final Column column, final String text) {
@@ -36,7 +36,7 @@ enum RowFormat {
             row.append('\n');
         }
     },
-    /** One object a line; what is not there is left out. */
+    /** One object per line, without the empty values. */
     JSON {
         @Override
         void cell(final StringBuilder row, final Column column, final String text) {
@@ -62,7 +62,7 @@ enum RowFormat {
             return "";
         }
     },
-    /** Comma-separated values as in RFC 4180, with a line of names. */
+    /** Comma-separated values as in RFC 4180, with a header line. */
     CSV {
         @Override
         void cell(final StringBuilder row, final Column column, final String text) {
@@ -99,13 +99,12 @@ enum RowFormat {
         }
     };
 
-    /** Adds one value; empty where the record has none. */
+    /** Appends one value, which is empty if the record has none. */
     abstract void cell(StringBuilder row, Column column, String text);
 
-    /** Ends the row. */
     abstract void end(StringBuilder row);
 
-    /** What stands above the rows, with its line feed; empty for nothing. */
+    /** Returns the header line with its line feed, or an empty string if the format has none. */
     String header() {
         final StringBuilder header = new StringBuilder();
         for (final Column column : Column.values()) {

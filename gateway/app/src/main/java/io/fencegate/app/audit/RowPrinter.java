@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * Prints records as rows, many at once.
+ * Prints records as rows, in batches.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class RowPrinter {
     private static final int ROWS_LENGTH = 1 << 16;
@@ -34,12 +34,7 @@ final class RowPrinter {
         rows.append(format.header());
     }
 
-    /**
-     * Adds a record.
-     *
-     * @param record verified
-     * @param resource that it is about; empty where there is none
-     */
+    /** Adds the row of a verified record. {@code resource} is empty if the record has none. */
     void add(final RecordView record, final String resource) {
         final RecordView.Kind kind = record.kind();
         final boolean hasClient = kind == RecordView.Kind.FENCE_RAISED || kind == RecordView.Kind.REQUEST_REFUSED;
@@ -109,11 +104,11 @@ final class RowPrinter {
         format.cell(rows, column, text);
     }
 
-    /** Hands over what was added. */
+    /** Prints the buffered rows. */
     void flush() {
         terminal.out().print(rows);
         rows.setLength(0);
-        // Whoever has gone needs no more: a journal may be long.
+        // Throws if the output is closed, so that the rest of a long journal is not read for nothing.
         terminal.flush();
     }
 
@@ -121,7 +116,7 @@ final class RowPrinter {
         return value == 0 ? "" : Long.toString(value);
     }
 
-    /** As {@link Instant#toString} has it; many records share a second. */
+    /** Formats like {@link Instant#toString}, but caches the second, which many records share. */
     private String time(final long timestampNs) {
         final long newSecond = Math.floorDiv(timestampNs, NS_PER_SECOND);
         if (newSecond != second) {

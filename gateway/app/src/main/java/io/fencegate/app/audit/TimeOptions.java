@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
-/** {@code --since} and {@code --until}. */
+/** The options {@code --since} and {@code --until}. */
 public final class TimeOptions {
     @Option(
             names = "--since",
@@ -30,13 +30,12 @@ public final class TimeOptions {
     private long sinceNs = Long.MIN_VALUE;
     private long untilNs = Long.MAX_VALUE;
 
-    /** Called by picocli. */
     public TimeOptions() {}
 
     /**
-     * Parses the options. Call it first.
+     * Parses the options. Call this first.
      *
-     * @throws CommandException if one is no time, or the range is empty
+     * @throws CommandException USAGE if a time is invalid or the range is empty
      */
     public void parse() {
         final ZonedDateTime now = ZonedDateTime.now();
@@ -50,7 +49,7 @@ public final class TimeOptions {
         }
     }
 
-    /** {@return whether either option was given} */
+    /** Returns whether either option was given. */
     public boolean isGiven() {
         return sinceText != null || untilText != null;
     }
@@ -59,27 +58,17 @@ public final class TimeOptions {
         return untilText != null;
     }
 
-    /** {@return the given ends in UTC, each after a space} */
+    /** Returns the given limits in UTC, each with a leading space. */
     public String describe() {
         return (sinceText == null ? "" : " since=" + since) + (untilText == null ? "" : " until=" + until);
     }
 
-    /**
-     * Finds the positions to read.
-     *
-     * @param journal its directory
-     * @return empty if no record can be in the range
-     */
+    /** Returns the positions to read from a journal directory, or empty if no record can be in the range. */
     public Optional<Positions> positions(final Path journal) {
         return isGiven() ? TimeSearch.find(journal, since, until) : Optional.of(new Positions(1, Long.MAX_VALUE));
     }
 
-    /**
-     * Checks a record's time.
-     *
-     * @param timestampNs since the epoch
-     * @return whether it is in the range
-     */
+    /** Returns whether a time, in nanoseconds since the epoch, is in the range. */
     public boolean contains(final long timestampNs) {
         return timestampNs >= sinceNs && timestampNs <= untilNs;
     }

@@ -26,7 +26,7 @@ final class Times {
 
     private Times() {}
 
-    /** Reads a time. One without a zone has that of {@code now}, and a date alone is its midnight. */
+    /** Parses a time. The default zone is that of {@code now}, and a date alone means the start of that day. */
     static Instant parse(final String option, final String given, final ZonedDateTime now) {
         final String text = given.strip().replaceAll("\\s+", " ");
         final String lower = text.toLowerCase(Locale.ROOT);

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code fencegate backup}. */
+/** {@code fencegate backup}: adds a verified backup of a journal to a target directory. */
 @Command(
         name = "backup",
         description = {
@@ -69,11 +69,6 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Fail, instead of warning, if acknowledged writes may be missing.")
     private boolean isCompleteRequired;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public BackupCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code fencegate restore}. */
+/** {@code fencegate restore}: copies a backup into an empty journal directory and sets a token floor. */
 @Command(
         name = "restore",
         description = {
@@ -73,11 +73,6 @@ public final class RestoreCommand extends CallCommand {
 
     private long floor;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public RestoreCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code sequencer access [allow|forbid PRINCIPAL PREFIX RIGHTS…]}: who may do what. */
+/** {@code fencegate sequencer access}: lists or changes the access rules. */
 @Command(
         name = "access",
         description = {
@@ -49,11 +49,6 @@ public final class AccessCommand extends CallCommand {
     private boolean isAllowed;
     private AccessRule rule;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public AccessCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

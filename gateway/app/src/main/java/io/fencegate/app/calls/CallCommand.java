@@ -41,22 +41,23 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 
 /**
- * A command that calls a running system: connects, asks once, prints the answer, and leaves.
+ * The base of commands that act as a client: it connects, runs the command, and turns client exceptions into messages
+ * and exit codes.
  *
- * <p>The command's thread.
+ * <p>Runs on the main thread.
  */
 public abstract class CallCommand implements Callable<Integer> {
-    /** The side of the system that a command talks to. */
+    /** The servers that a command uses. */
     protected enum Side {
-        /** Grants leases. */
+        /** Only the sequencer. */
         SEQUENCER,
-        /** Takes writes; the other one is asked only where a grant is refused, and if it is known. */
+        /** The gateway. The sequencer is optional, and is used to heal or acquire a lease. */
         GATEWAY,
-        /** First the one that grants leases, then the other, where it is known. */
+        /** The sequencer, and then the gateway if one is configured. */
         BOTH
     }
 
-    /** Variable that holds a ticket, as lock sets it. */
+    /** The environment variable that holds a ticket. {@code lock} sets it. */
     public static final String TICKET_VARIABLE = "FENCEGATE_TICKET";
 
     private final Terminal terminal;
@@ -71,12 +72,6 @@ public abstract class CallCommand implements Callable<Integer> {
     private Progress progress;
     private Configuration configuration;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     * @param side that it calls
-     */
     protected CallCommand(final Terminal terminal, final Side side) {
         this.terminal = terminal;
         this.side = side;
@@ -96,7 +91,6 @@ public abstract class CallCommand implements Callable<Integer> {
     /**
      * Connects and calls {@link #ask}. A command that does not always need a connection overrides this.
      *
-     * @param settings to connect with
      * @param directory the data directory
      * @return the exit code
      */
@@ -110,7 +104,7 @@ public abstract class CallCommand implements Callable<Integer> {
                         aeronDirectory.map(Path::toString).orElseGet(() -> driver.aeronDirectoryName())))) {
             return ask(client);
         } catch (final WriteUnansweredException inDoubt) {
-            // Whatever else is wrong: the record may have been accepted.
+            // Takes precedence over an unknown host, because the record may have been accepted.
             throw Refusals.of(inDoubt, options.directory(terminal));
         } catch (final NotReachableException unreached) {
             Hosts.check(configuration);
@@ -125,54 +119,35 @@ public abstract class CallCommand implements Callable<Integer> {
         }
     }
 
-    /** {@return the TTL in the connection string} */
+    /** Returns the TTL in the connection string. */
     protected final Optional<String> ttlOfUrl() {
         return options.ttl();
     }
 
-    /** Checks the command's own parameters before anything is connected. */
+    /** Validates the command's own arguments before it connects. */
     protected abstract void prepare();
 
-    /**
-     * Asks, and prints the answer.
-     *
-     * @param client that is connected
-     * @return exit code of the process
-     */
+    /** Sends the command's requests, prints the result and returns the exit code. */
     protected abstract int ask(FencegateClient client);
 
-    /**
-     * What the command waits for, as the user is told when that takes long.
-     *
-     * @return a wait that the command may tell more about, and closes when it goes on by itself
-     */
+    /** Returns the progress indicator. The command may update it, and closes it when it no longer waits. */
     protected final Progress progress() {
         return progress;
     }
 
-    /**
-     * The identity with which to call.
-     *
-     * @return the clientId of the ticket, or empty for a new one
-     */
+    /** Returns the clientId to connect with, such as a ticket's, or empty for a new one. */
     protected Optional<Long> clientId() {
         return Optional.empty();
     }
 
-    /**
-     * The terminal.
-     *
-     * @return that which this command talks to
-     */
     protected final Terminal terminal() {
         return terminal;
     }
 
     /**
-     * Prints an answer.
+     * Prints a result as JSON or as text, depending on {@code --json}.
      *
-     * @param json for programs
-     * @param text for people; null: nothing to say that was not said
+     * @param text null to print nothing without {@code --json}
      */
     protected final void print(final JsonObject json, final String text) {
         progress.close();
@@ -184,10 +159,9 @@ public abstract class CallCommand implements Callable<Integer> {
     }
 
     /**
-     * Warns of a lease that may be over before anybody can use it.
+     * Warns if the round trip took longer than the TTL, so that the lease may already have expired.
      *
-     * @param ttl of the lease
-     * @param askedNs when it was asked for, by {@link System#nanoTime}
+     * @param askedNs when the lease was requested, by {@link System#nanoTime}
      */
     protected final void warnOfShortTime(final Duration ttl, final long askedNs) {
         final long roundTripNs = System.nanoTime() - askedNs;
@@ -198,32 +172,24 @@ public abstract class CallCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Whether a program reads the output.
-     *
-     * @return true with {@code --json}
-     */
+    /** Returns whether {@code --json} was given. */
     protected final boolean json() {
         return output.json();
     }
 
     /**
-     * Checks the name of a resource, and warns if it is not in NFC.
+     * Validates and returns a resource name, and warns if it is not in NFC.
      *
-     * @param name as given
-     * @return the name
-     * @throws CommandException USAGE if it is none
+     * @throws CommandException USAGE if the name is invalid
      */
     protected final String requireName(final String name) {
         return NameArgument.check(name, terminal);
     }
 
     /**
-     * Reads a ticket.
+     * Parses a ticket.
      *
-     * @param ticket as given
-     * @return its grant
-     * @throws CommandException USAGE if it is none
+     * @throws CommandException USAGE if it is invalid
      */
     protected static Grant requireTicket(final String ticket) {
         try {
@@ -235,11 +201,9 @@ public abstract class CallCommand implements Callable<Integer> {
     }
 
     /**
-     * Reads a ticket that may be left out where the environment has one.
+     * Parses the ticket from the command line or, if {@code given} is null, from the environment.
      *
-     * @param given in the command line, or null
-     * @return its grant
-     * @throws CommandException USAGE if there is none
+     * @throws CommandException USAGE if it is missing or invalid
      */
     protected final Grant ticketOrEnvironment(final String given) {
         final String ticket = given != null ? given : terminal.environment().get(TICKET_VARIABLE);
@@ -253,70 +217,49 @@ public abstract class CallCommand implements Callable<Integer> {
         return requireTicket(ticket);
     }
 
-    /**
-     * The keys of the seals, as this machine has them.
-     *
-     * @return the configured file, or that of the system's folder; it may be missing
-     */
+    /** Returns the configured seal key file, or else the data directory's. The file may be missing. */
     protected final SealKeyFile keyFile() {
         return SealKeyFile.configured(configuration)
                 .orElseGet(() -> new SealKeyFile(StateDirectory.sealKey(options.directory(terminal))));
     }
 
-    /**
-     * Whether a gateway is known beside the sequencer.
-     *
-     * @return true if this command may ask it too
-     */
+    /** Returns whether a gateway is configured. */
     protected final boolean hasGateway() {
         return !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
     }
 
-    /**
-     * Whether a sequencer is known beside the gateway.
-     *
-     * @return true if this command may ask it too
-     */
+    /** Returns whether a sequencer is configured. */
     protected final boolean hasSequencer() {
         return !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
     }
 
-    /**
-     * How long a command waits for its answer.
-     *
-     * @return in nanoseconds
-     */
+    /** Returns how long the command waits for a response. */
     protected final long timeoutNs() {
         return TimeUnit.MILLISECONDS.toNanos(configuration.get(Settings.CLIENT_TIMEOUT));
     }
 
     /**
-     * Ends the command because nobody answers.
+     * Returns the exception to throw when no server responds.
      *
-     * @param facts as {@code name=value}
-     * @return what to throw
+     * @param facts {@code name=value} pairs for the message
      */
     protected final CommandException unreachable(final String facts) {
         Hosts.check(configuration);
         return Refusals.unreachable(facts, options.directory(terminal));
     }
 
-    /** The issuer of a token that is given without one. */
+    /** Returns the issuer of a {@code --token} that has no {@code --issuer}. */
     Issuer configuredIssuer() {
         return Objects.requireNonNullElse(
                 configuration.get(Settings.TOKENS_ISSUER).issuer(), Issuer.UNNAMED);
     }
 
-    /**
-     * Tells whether this command writes with an external token, whose refusals need other advice.
-     *
-     * @return false unless it is overridden
-     */
+    /** Returns whether this command writes with an external token, whose refusals need different advice. */
     protected boolean hasExternalToken() {
         return false;
     }
 
-    /** A missing signature has the verdict of wrong credentials, though these may be right. */
+    /** A missing server signature is reported as wrong credentials, although they may be correct. */
     private void explainRequiredSignature(final FencegateException failure) {
         final boolean isLogin = failure instanceof LoginRefusedException login
                         && login.refusal() == LoginRefusal.WRONG_CREDENTIALS

@@ -23,9 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * The options of every command that calls a running system: its addresses, the login and the timeout.
- */
+/** The options of every client command: the servers' addresses, the login and the timeout. */
 public final class CallOptions {
     @Mixin
     private ConfigurationOptions configuration;
@@ -57,21 +55,12 @@ public final class CallOptions {
 
     private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
 
-    /**
-     * Whether the configuration is only to be shown.
-     *
-     * @return true with {@code --print-config}
-     */
+    /** Returns whether {@code --print-config} was given. */
     public boolean printOnly() {
         return configuration.printOnly();
     }
 
-    /**
-     * Returns the state directory of the local system.
-     *
-     * @param terminal supplies the environment
-     * @return an absolute path
-     */
+    /** Returns the absolute path of the local data directory. */
     public Path directory(final Terminal terminal) {
         return url.directory()
                 .filter(given -> !hasDirectoryFlag())
@@ -79,12 +68,7 @@ public final class CallOptions {
                 .orElseGet(() -> configuration.directory(terminal));
     }
 
-    /**
-     * Reads and freezes the configuration.
-     *
-     * @param terminal supplies the environment
-     * @return the configuration
-     */
+    /** Reads and validates the configuration. */
     public Configuration read(final Terminal terminal) {
         url = parseUrl(terminal);
         final List<Source> defaults = new ArrayList<>();

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code fencegate delete}. The command's thread. */
+/** {@code fencegate delete}: deletes a resource. */
 @Command(
         name = "delete",
         description = {
@@ -48,11 +48,6 @@ public final class DeleteCommand extends CallCommand {
 
     private Optional<Grant> given = Optional.empty();
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public DeleteCommand(final Terminal terminal) {
         super(terminal, Side.GATEWAY);
     }
@@ -90,7 +85,7 @@ public final class DeleteCommand extends CallCommand {
             own = writer.grant();
             return delete(writer);
         } finally {
-            // The client waits for it when it closes; a failure must not hide the result of the deletion.
+            // The client awaits the release when it closes. A failed release must not hide the deletion's result.
             client.offerRelease(own);
         }
     }

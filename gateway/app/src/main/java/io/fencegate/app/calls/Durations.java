@@ -6,9 +6,9 @@ import io.fencegate.app.config.Readers;
 import java.time.Duration;
 
 /**
- * Times in a command line.
+ * Parses durations on the command line.
  *
- * <p>Pure functions; any thread.
+ * <p>Thread-safe.
  */
 public final class Durations {
     private static final long DAY_MS = 24 * 60 * 60 * 1_000L;
@@ -16,13 +16,10 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Reads a time.
+     * Parses a duration from {@code minMs} to 24 h.
      *
-     * @param option that it belongs to
-     * @param text as given
-     * @param minMs lowest value in milliseconds
-     * @return up to 24 h
-     * @throws CommandException USAGE if it is none
+     * @param option the option's name, for the error message
+     * @throws CommandException USAGE if it is invalid or out of range
      */
     public static Duration read(final String option, final String text, final long minMs) {
         try {

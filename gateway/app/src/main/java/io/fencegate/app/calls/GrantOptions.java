@@ -7,7 +7,7 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import picocli.CommandLine.Option;
 
-/** The options that give a command its grant: a ticket, or an external token. One command's; its thread. */
+/** The options that give a command its grant: a ticket, or an external token. */
 final class GrantOptions {
     @Option(
             names = "--ticket",
@@ -29,7 +29,7 @@ final class GrantOptions {
                     "Source of --token, such as zookeeper:4f1c09d27be35a68. Default: tokens.issuer if it has a name, else counter:default.")
     private String issuer;
 
-    /** Whether the user has named a grant on the command line. */
+    /** Returns whether any of the options was given. */
     boolean isGiven() {
         return ticket != null || token != null || issuer != null;
     }

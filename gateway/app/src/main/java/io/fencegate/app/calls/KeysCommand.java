@@ -17,7 +17,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code sequencer keys [add|retire FINGERPRINT]}: which keys of the seals are live. */
+/** {@code fencegate sequencer keys}: lists, adds or retires the live seal keys. */
 @Command(
         name = "keys",
         description = {
@@ -53,11 +53,6 @@ public final class KeysCommand extends CallCommand {
 
     private long fingerprint;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public KeysCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }
@@ -99,7 +94,7 @@ public final class KeysCommand extends CallCommand {
         final List<SealKey> own = keyFile().all();
         final SealKey newest = find(own, live.fingerprints().get(0));
         if (action == Action.ADD) {
-            // A node that lacks it would stop.
+            // The key must be in the key file, because a node stops if it lacks a live key.
             find(own, fingerprint);
         }
         final long mac = Sealer.of(newest).change(action, fingerprint, live.revision());

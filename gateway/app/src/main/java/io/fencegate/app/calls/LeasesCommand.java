@@ -12,7 +12,7 @@ import io.fencegate.core.access.HolderIdentity;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code leases [PREFIX]}: who holds what. */
+/** {@code fencegate leases}: lists the current leases and their holders. */
 @Command(
         name = "leases",
         description = "List current leases with their holders and waiter counts.",
@@ -34,11 +34,6 @@ public final class LeasesCommand extends CallCommand {
             description = "Include only resources whose names start with PREFIX.")
     private String prefix;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public LeasesCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code sequencer limits [set NAME=VALUE…]}: how much there may be of everything. */
+/** {@code fencegate sequencer limits}: shows or changes the limits of the lease table. */
 @Command(
         name = "limits",
         description = {
@@ -44,11 +44,6 @@ public final class LimitsCommand extends CallCommand {
 
     private final Map<LeaseLimit, Long> wanted = new EnumMap<>(LeaseLimit.class);
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public LimitsCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

@@ -47,7 +47,6 @@ final class LineBatches implements Iterator<DirectBuffer> {
         return hasNext();
     }
 
-    /** Whether the next line is longer than the limit. */
     boolean isLineTooLong() {
         return length() > lengthMax;
     }

@@ -7,16 +7,13 @@ import io.fencegate.app.exec.Invocation;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.ResourceName;
 
-/** Checks a resource name that was given on the command line. */
+/** Validates a resource name that was given on the command line. */
 public final class NameArgument {
     private NameArgument() {}
 
     /**
-     * Checks a name, and warns if it is not in Unicode normalization form C.
+     * Validates and returns a name, and warns if it is not in Unicode normalization form C.
      *
-     * @param name as parsed
-     * @param terminal receives the warning
-     * @return the name
      * @throws CommandException USAGE if the name is invalid
      */
     public static String check(final String name, final Terminal terminal) {

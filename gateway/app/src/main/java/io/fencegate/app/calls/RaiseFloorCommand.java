@@ -9,7 +9,7 @@ import io.fencegate.client.lease.Floor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code raise-floor TOKEN}: lets the sequencer issue tokens above one only from now on. */
+/** {@code fencegate raise-floor}: makes the sequencer issue only tokens above a given one. */
 @Command(
         name = "raise-floor",
         description = {
@@ -36,11 +36,6 @@ public final class RaiseFloorCommand extends CallCommand {
 
     private long token;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public RaiseFloorCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

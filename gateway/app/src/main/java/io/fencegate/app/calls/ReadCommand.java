@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code read NAME}: prints the last accepted record, or all of them, or those that come. */
+/** {@code fencegate read}: prints a resource's last record or its history, or follows new records. */
 @Command(
         name = "read",
         description = {
@@ -76,11 +76,6 @@ public final class ReadCommand extends CallCommand {
     private int unflushed;
     private boolean hasPrinted;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public ReadCommand(final Terminal terminal) {
         super(terminal, Side.GATEWAY);
     }

@@ -49,7 +49,7 @@ final class ReceiptPrinter implements Consumer<Receipt> {
         count++;
     }
 
-    /** Prints the receipts. A closed output is no error: the command was asked to write. */
+    /** Prints the buffered receipts. A closed output is ignored, so that writing continues. */
     void flush() {
         out.write(lines.byteArray(), 0, length);
         out.flush();

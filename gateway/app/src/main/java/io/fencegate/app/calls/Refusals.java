@@ -28,9 +28,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * What the client library reports, as a sentence, an exit code, and an object for programs.
+ * Converts the client library's exceptions into a message, an exit code and JSON details.
  *
- * <p>Pure functions; any thread.
+ * <p>Thread-safe.
  */
 final class Refusals {
     private static final String VERIFY = "see fencegate audit --verify";
@@ -88,7 +88,7 @@ final class Refusals {
         return new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
     }
 
-    /** A message that is a sentence already says what to do; bare facts do not. */
+    /** Adds general advice, unless the details are full sentences, which have their own. */
     static CommandException unreachable(final String facts, final Path directory) {
         final String advice = facts.contains(". ")
                 ? ""
@@ -97,7 +97,7 @@ final class Refusals {
         return new CommandException(ExitCode.NOT_REACHABLE, "no response: " + facts + advice);
     }
 
-    /** For a command whose token has no lease, term or serial. */
+    /** Like {@link #of}, for an external token, which has no lease, term or serial. */
     static CommandException ofExternal(final FencegateException failure, final Path directory) {
         final CommandException usual = of(failure, directory);
         if (failure instanceof StaleTokenException stale) {
@@ -169,7 +169,7 @@ final class Refusals {
                 + " that verifies the gateway's proof: " + raiseFloor + ", then release the lease and acquire it again";
     }
 
-    /** Whether the lease would have been healed, had the sequencer believed the gateway. */
+    /** Returns whether healing failed because the sequencer could not verify the gateway's proof. */
     private static boolean isUnproven(final StaleTokenException stale) {
         return Arrays.stream(stale.getSuppressed())
                 .anyMatch(why ->
@@ -277,7 +277,7 @@ final class Refusals {
         };
     }
 
-    /** What the library states, without its full stop. */
+    /** Returns the exception's details without the final full stop. */
     private static String facts(final FencegateException failure) {
         return failure.details().replaceFirst("\\.$", "");
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code release TICKET}: ends a lease. */
+/** {@code fencegate release}: releases a lease. */
 @Command(
         name = "release",
         description = "Release a lease.",
@@ -32,11 +32,6 @@ public final class ReleaseCommand extends CallCommand {
 
     private Grant grant;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public ReleaseCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code renew TICKET}: prolongs a lease. */
+/** {@code fencegate renew}: extends a lease. */
 @Command(
         name = "renew",
         description = "Extend a lease and print its ticket.",
@@ -37,11 +37,6 @@ public final class RenewCommand extends CallCommand {
     private Grant grant;
     private Duration timeToLive;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public RenewCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

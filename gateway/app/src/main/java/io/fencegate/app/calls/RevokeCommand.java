@@ -16,7 +16,7 @@ import io.fencegate.core.grant.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code revoke NAME}: ends a lease whoever holds it, and fences its holder. */
+/** {@code fencegate revoke}: ends any client's lease and fences its holder. */
 @Command(
         name = "revoke",
         description = {
@@ -40,11 +40,6 @@ public final class RevokeCommand extends CallCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the resource.")
     private String name;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public RevokeCommand(final Terminal terminal) {
         super(terminal, Side.BOTH);
     }
@@ -67,7 +62,7 @@ public final class RevokeCommand extends CallCommand {
         final String revoked =
                 "REVOKED resource=" + name + " token=" + Shapes.token(revocation.revokedToken()) + " clientId="
                         + Shapes.clientId(revocation.revokedHolder()) + HolderText.pairs(revocation.identity(), " ");
-        // Whether anybody reads that comes after what has to be done.
+        // Fence before printing, because printing throws if the output is closed.
         if (hasGateway()) {
             final long fencedBy = fence(client, revocation);
             print(
@@ -83,7 +78,7 @@ public final class RevokeCommand extends CallCommand {
         return ExitCode.DONE.code();
     }
 
-    /** Opens the resource; a newer grant that was opened before has fenced the old holder as well. */
+    /** Opens the resource and returns the fence. If a newer grant opened it first, the old holder is fenced too. */
     private long fence(final FencegateClient client, final Revocation revocation) {
         progress().now("revoked at the sequencer; waiting for the gateway");
         try {

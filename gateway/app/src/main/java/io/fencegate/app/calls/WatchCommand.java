@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code watch [PREFIX]}: live events. */
+/** {@code fencegate watch}: prints lease events as they happen. */
 @Command(
         name = "watch",
         description = {
@@ -56,11 +56,6 @@ public final class WatchCommand extends CallCommand implements WatchListener {
     private LeaseVerdict refused;
     private boolean hasWatched;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public WatchCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code write NAME}: writes records under a ticket. */
+/** {@code fencegate write}: writes records with a ticket or an external token. */
 @Command(
         name = "write",
         description = {
@@ -66,11 +66,6 @@ public final class WriteCommand extends CallCommand {
     private Grant grant;
     private int payloadLengthMax;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public WriteCommand(final Terminal terminal) {
         super(terminal, Side.GATEWAY);
     }
@@ -123,7 +118,7 @@ public final class WriteCommand extends CallCommand {
         }
     }
 
-    /** The ticket that the command was called with is over. */
+    /** Prints the new ticket if healing has replaced the one that was given. */
     private void tellIfHealed(final Grant opened) {
         if (opened.token() == grant.token()) {
             return;
@@ -155,7 +150,7 @@ public final class WriteCommand extends CallCommand {
     }
 
     private byte[] bytesOf(final Path file) throws IOException {
-        // A pipe does not say how long it is.
+        // The file may be a pipe, whose length is unknown in advance.
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(payloadLengthMax + 1);
             if (bytes.length > payloadLengthMax) {

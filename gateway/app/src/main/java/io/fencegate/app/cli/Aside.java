@@ -6,10 +6,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says things for threads that must not wait: a terminal that was stopped, or a pipe that nobody reads, takes nothing. What is said
- * meanwhile waits, up to {@value #WAITING_MAX} sentences; more than that is not said.
+ * Prints on a background thread, for threads that must not block on a stopped terminal or a full pipe. Up to
+ * {@value #WAITING_MAX} messages are queued, and further ones are dropped.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class Aside {
     private static final int WAITING_MAX = 1_000;
@@ -33,11 +33,7 @@ public final class Aside {
 
     private Aside() {}
 
-    /**
-     * Lets something be said soon.
-     *
-     * @param saying says it
-     */
+    /** Queues a task that prints a message. */
     public static void say(final Runnable saying) {
         VOICE.execute(saying);
     }

@@ -2,20 +2,17 @@ package io.fencegate.app.cli;
 
 import java.util.Locale;
 
-/** Whether the user wants colours. */
+/** The values of {@code --color}. */
 public enum ColorChoice {
-    /** On a terminal, unless {@code NO_COLOR} is set. */
+    /** Colours on a terminal, unless {@code NO_COLOR} is set. */
     AUTO,
-    /** Everywhere. */
     ALWAYS,
-    /** Nowhere. */
     NEVER;
 
     /**
-     * The choice in a command line, read before the command is known, because its mistakes are told in colours too.
+     * Finds {@code --color} before the command line is parsed, because parse errors are coloured too.
      *
-     * @param args of the command line
-     * @return the last choice in it; {@link #AUTO} where there is none, or one that picocli refuses later
+     * @return the last value, or {@link #AUTO} if there is none or it is invalid, which picocli reports later
      */
     public static ColorChoice in(final String... args) {
         ColorChoice choice = AUTO;
@@ -29,7 +26,7 @@ public enum ColorChoice {
         return choice;
     }
 
-    /** As it is written in a command line. */
+    /** Returns the spelling on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -18,7 +18,7 @@ import java.util.function.ToIntFunction;
 import picocli.CommandLine.Option;
 
 /**
- * The options of every command that is configured: where its settings come from, and where its files live.
+ * The options that select a command's settings and data directory.
  *
  * <p>From lowest to highest precedence: defaults, the profile, the endpoints file of a running {@code up}, the file of
  * {@code --config}, system properties, {@code --set} and the command's own flags.
@@ -49,21 +49,12 @@ public final class ConfigurationOptions {
     @Option(names = "--print-config", description = "Print every setting with its value and origin, then exit.")
     private boolean printOnly;
 
-    /**
-     * Whether the configuration is only to be shown.
-     *
-     * @return true with {@code --print-config}
-     */
+    /** Returns whether {@code --print-config} was given. */
     public boolean printOnly() {
         return printOnly;
     }
 
-    /**
-     * The folder of the running system.
-     *
-     * @param terminal whose environment tells the user's folders
-     * @return an absolute path
-     */
+    /** Returns the absolute path of the data directory. */
     public Path directory(final Terminal terminal) {
         if (directory != null) {
             return directory.toAbsolutePath().normalize();
@@ -76,13 +67,11 @@ public final class ConfigurationOptions {
     }
 
     /**
-     * Reads and freezes the configuration.
+     * Reads and validates the configuration.
      *
-     * @param terminal whose environment tells the profile
-     * @param endpoints what the endpoints file of a running system says
-     * @param flags the command's own flags, by name of the setting
-     * @return the configuration
-     * @throws ConfigurationException if anything in it is wrong
+     * @param endpoints sources that override only the profile, such as the endpoints file
+     * @param flags the command's own flags, by setting name
+     * @throws ConfigurationException if the configuration is invalid
      */
     public Configuration read(final Terminal terminal, final List<Source> endpoints, final Map<String, String> flags) {
         final List<Source> sources = new ArrayList<>();
@@ -109,11 +98,9 @@ public final class ConfigurationOptions {
     }
 
     /**
-     * Reads the configuration and runs a command with it, or with {@code --print-config} only prints it.
+     * Reads the configuration and runs a command with it, or only prints it with {@code --print-config}.
      *
-     * @param terminal of the command
-     * @param json whether a program reads the output
-     * @param flags the command's own flags, by name of the setting
+     * @param flags the command's own flags, by setting name
      * @param command returns its exit code
      * @return the exit code
      */
@@ -143,13 +130,7 @@ public final class ConfigurationOptions {
         }
     }
 
-    /**
-     * Prints every setting with its value and origin; of Aeron's own only those that somebody set.
-     *
-     * @param configuration to print
-     * @param terminal that shows it
-     * @param json whether a program reads the output
-     */
+    /** Prints every setting with its value and origin, except for Aeron's settings that are not set. */
     public static void print(final Configuration configuration, final Terminal terminal, final boolean json) {
         final List<Setting<?>> shown = new ArrayList<>();
         for (final Setting<?> setting : configuration.settings()) {
@@ -169,7 +150,7 @@ public final class ConfigurationOptions {
                         .put("help", setting.help())
                         .toString());
             } else {
-                // Loaded from a file, the default number of nodes could contradict the list of members.
+                // If this output is loaded as a file, the default node count could contradict the list of members.
                 final boolean isUnused = setting == Settings.SEQUENCER_NODES
                         && origin.equals(Configuration.DEFAULT_ORIGIN)
                         && !configuration.get(Settings.SEQUENCER_MEMBERS).isEmpty();
@@ -181,12 +162,7 @@ public final class ConfigurationOptions {
                 + " aeron.* settings that are not set");
     }
 
-    /**
-     * The profile whose settings hold.
-     *
-     * @param terminal whose environment may name it
-     * @return its name
-     */
+    /** Returns the profile named by {@code --profile}, the launcher or the environment, in that order. */
     public String profileName(final Terminal terminal) {
         if (profile != null) {
             return profile;

@@ -1,30 +1,26 @@
 package io.fencegate.app.cli;
 
-/**
- * How a command ended, as the shell sees it.
- *
- * <p>Immutable; any thread.
- */
+/** The exit codes of commands. JSON errors include the constant's name. */
 public enum ExitCode {
-    /** Done. */
+    /** Success. */
     DONE(0),
-    /** The system refused: a verdict was printed. */
+    /** The request was refused, and the verdict was printed. */
     REFUSED(1),
-    /** Wrong usage or configuration, or a directory that another process uses. */
+    /** Invalid usage or configuration, or a directory that another process is using. */
     USAGE(2),
-    /** Not reachable, or no answer in time. */
+    /** A server was unreachable or did not respond in time. */
     NOT_REACHABLE(3),
-    /** Verification found a violation, or damage that a start refuses to pass over. */
+    /** Verification found a violation, or a server refuses to start because of damage. */
     VIOLATION(4),
-    /** Stopped by an impossible state or a failed sync. */
+    /** An internal error or a failed disk sync. */
     IMPOSSIBLE(5),
     /** The media driver or the cluster was lost. */
     LOST(6),
-    /** The program that lock was told to run is not executable: what a shell tells. */
+    /** The user's program is not executable. Shells use the same code. */
     COMMAND_NOT_EXECUTABLE(126),
-    /** The program that lock was told to run was not found: what a shell tells. */
+    /** The user's program was not found. Shells use the same code. */
     COMMAND_NOT_FOUND(127),
-    /** Nobody reads standard output any more: what a process that SIGPIPE ends would tell. */
+    /** Standard output is closed. Shells report the same code for SIGPIPE. */
     OUTPUT_CLOSED(141);
 
     private final int code;
@@ -33,11 +29,6 @@ public enum ExitCode {
         this.code = code;
     }
 
-    /**
-     * The number.
-     *
-     * @return 0 to 6, or what a shell tells
-     */
     public int code() {
         return code;
     }

@@ -19,9 +19,9 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Turns whatever ends a command early into a sentence and an exit code; a stack trace never reaches the terminal.
+ * Turns any exception that ends a command into a one-line message and an exit code. It never prints a stack trace.
  *
- * <p>The command's thread.
+ * <p>Runs on the main thread.
  */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
     private static final String JSON_OPTION = "--json";
@@ -30,11 +30,6 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
     private final Terminal terminal;
 
-    /**
-     * Failures of one run.
-     *
-     * @param terminal that hears about them
-     */
     public Failures(final Terminal terminal) {
         this.terminal = terminal;
     }
@@ -56,13 +51,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         return report(failure, json);
     }
 
-    /**
-     * Reports what ended a command.
-     *
-     * @param failure of any kind
-     * @param json whether a program reads the output
-     * @return the exit code
-     */
+    /** Prints a failure, as JSON if {@code json} is set, and returns its exit code. */
     public int report(final Throwable failure, final boolean json) {
         if (failure instanceof OutputClosedException) {
             return ExitCode.OUTPUT_CLOSED.code();
@@ -93,10 +82,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     }
 
     /**
-     * Describes a failed file operation in the operating system's words.
+     * Describes a failed file operation in the operating system's words, with the file if it is known.
      *
      * @param failure an I/O exception, checked or wrapped
-     * @return the file, if known, and the cause
      */
     public static String reason(final Exception failure) {
         final Throwable cause = failure instanceof UncheckedIOException wrapper ? wrapper.getCause() : failure;
@@ -111,12 +99,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         return hasReason ? sentence(cause.getMessage()) : describe(cause);
     }
 
-    /**
-     * A failure and its causes on one line.
-     *
-     * @param failure of any kind
-     * @return names of the types and their messages
-     */
+    /** Returns the types and messages of a failure and its causes, on one line. */
     public static String describe(final Throwable failure) {
         final StringBuilder text = new StringBuilder();
         int depth = 0;
@@ -131,7 +114,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     }
 
     private int report(final ExitCode code, final String text, final JsonObject details, final boolean json) {
-        // A connection string in the wrong place is quoted like any other argument.
+        // Hide the secret: a misplaced connection string is quoted in errors like any other argument.
         final String message = NameText.printable(URL_LOGIN.matcher(text).replaceAll("$1***@"));
         final boolean isTold = json && details != null && isPrinted(details.put("message", message));
         if (json && !isTold) {
@@ -148,7 +131,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         return code.code();
     }
 
-    /** What nobody reads any more must not hide how the command ended. */
+    /** Returns false if the output is closed, which must not replace the failure's exit code. */
     private boolean isPrinted(final JsonObject details) {
         try {
             terminal.print(details.toString());
@@ -158,7 +141,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         }
     }
 
-    /** What stands behind {@code --} belongs to another program. */
+    /** Arguments after {@code --} belong to the user's program. */
     private static boolean wantsJson(final List<String> args) {
         final int end = args.indexOf("--");
         return args.subList(0, end < 0 ? args.size() : end).contains(JSON_OPTION);
@@ -169,7 +152,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         return trace.length == 0 ? "" : " at=" + trace[0];
     }
 
-    /** Picocli names the Java type that a number does not fit. */
+    /** Replaces the Java type in picocli's message with the number's upper limit. */
     private static String withRange(final String message) {
         return message.replace("is not an int", "is not a whole number up to " + Integer.MAX_VALUE)
                 .replace("is not a long", "is not a whole number up to " + Long.MAX_VALUE);

@@ -6,56 +6,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One JSON object on one line: names in lowerCamelCase, in the order in which they were put.
+ * Builds a JSON object that prints on one line, with its fields in insertion order. Names are in lowerCamelCase.
  *
  * <p>Not thread-safe.
  */
 public final class JsonObject {
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    /**
-     * Puts a text.
-     *
-     * @param name of the field
-     * @param value null becomes JSON's null
-     * @return this
-     */
+    /** Adds a string, or JSON's null if the value is null. */
     public JsonObject put(final String name, final String value) {
         fields.put(name, value);
         return this;
     }
 
-    /**
-     * Puts a whole number.
-     *
-     * @param name of the field
-     * @param value any
-     * @return this
-     */
     public JsonObject put(final String name, final long value) {
         fields.put(name, value);
         return this;
     }
 
     /**
-     * Puts a whole number, and the same digits as a string in the field {@code name + "Text"}, for readers that round
+     * Adds a whole number, and the same digits as a string in the field {@code name + "Text"}, for readers that round
      * numbers above 2^53.
-     *
-     * @param name of the numeric field
-     * @param value any
-     * @return this
      */
     public JsonObject putExact(final String name, final long value) {
         return put(name, value).put(name + "Text", Long.toString(value));
     }
 
-    /**
-     * Puts a number with a fraction.
-     *
-     * @param name of the field
-     * @param value finite
-     * @return this
-     */
+    /** Adds a number, which must be finite. */
     public JsonObject put(final String name, final double value) {
         if (!Double.isFinite(value)) {
             throw new IllegalArgumentException("not a valid JSON number: " + name + "=" + value);
@@ -64,43 +41,22 @@ public final class JsonObject {
         return this;
     }
 
-    /**
-     * Puts yes or no.
-     *
-     * @param name of the field
-     * @param value any
-     * @return this
-     */
     public JsonObject put(final String name, final boolean value) {
         fields.put(name, value);
         return this;
     }
 
-    /**
-     * Puts an object.
-     *
-     * @param name of the field
-     * @param value any
-     * @return this
-     */
     public JsonObject put(final String name, final JsonObject value) {
         fields.put(name, value);
         return this;
     }
 
-    /**
-     * Puts a list of texts.
-     *
-     * @param name of the field
-     * @param values any
-     * @return this
-     */
     public JsonObject put(final String name, final List<String> values) {
         fields.put(name, new ArrayList<>(values));
         return this;
     }
 
-    /** The object as JSON, without a line feed in it. */
+    /** Returns the JSON text, which contains no line feed. */
     @Override
     public String toString() {
         final StringBuilder json = new StringBuilder(128);
@@ -140,12 +96,7 @@ public final class JsonObject {
         }
     }
 
-    /**
-     * Appends a text as JSON has it: for those who write many objects and keep none.
-     *
-     * @param json that is added to
-     * @param text any
-     */
+    /** Appends a string as a JSON literal, for callers that format many objects without building them. */
     public static void quote(final StringBuilder json, final String text) {
         json.append('"');
         for (int i = 0; i < text.length(); i++) {

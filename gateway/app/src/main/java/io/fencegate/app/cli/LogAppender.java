@@ -7,7 +7,6 @@ import org.slf4j.event.Level;
 
 /** Passes the libraries' messages to the {@link ServerLog}. Without one, only warnings and errors are shown. */
 public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
-    /** Called by logback. */
     public LogAppender() {}
 
     @Override

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 /**
  * Chooses where jffi and JNA unpack their native libraries when the temporary directory is {@code noexec} or read-only.
  *
- * <p>The main thread, before either library is loaded.
+ * <p>Runs on the main thread, before either library is loaded.
  */
 public final class NativeDirectory {
     /** The system property that names jffi's directory. */
     public static final String JFFI_PROPERTY = "jffi.extract.dir";
 
-    /** What to do if no directory was found. */
+    /** The advice to print if no directory is usable. */
     public static final String REMEDY = "set FENCEGATE_CACHE to a writable directory that is not mounted noexec";
 
     private NativeDirectory() {}
@@ -24,8 +24,7 @@ public final class NativeDirectory {
     /**
      * Chooses the first usable directory, unless one is chosen already.
      *
-     * @param environment of this process
-     * @param dataDirectories to try last, each by its nearest existing ancestor
+     * @param dataDirectories tried last, each by its nearest existing ancestor
      */
     public static void choose(final Map<String, String> environment, final Path... dataDirectories) {
         if (System.getProperty(JFFI_PROPERTY) != null

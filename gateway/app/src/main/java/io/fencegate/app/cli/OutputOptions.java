@@ -2,9 +2,7 @@ package io.fencegate.app.cli;
 
 import picocli.CommandLine.Option;
 
-/**
- * The options of every command.
- */
+/** The options {@code --json}, {@code --color} and {@code --help}. */
 public final class OutputOptions {
     @Option(names = "--json", description = "Print results as JSON, one object per line.")
     private boolean json;
@@ -23,20 +21,10 @@ public final class OutputOptions {
             description = "Show this help.")
     private boolean help;
 
-    /**
-     * Whether a program reads the output.
-     *
-     * @return true with {@code --json}
-     */
     public boolean json() {
         return json;
     }
 
-    /**
-     * Whether only the help was asked for.
-     *
-     * @return true with {@code --help}
-     */
     public boolean help() {
         return help;
     }

@@ -1,16 +1,16 @@
 package io.fencegate.app.cli;
 
-/** The colours that a terminal shows. */
+/** ANSI colours and text styles. */
 public enum Paint {
-    /** What failed, or was refused. */
+    /** Failures and refusals. */
     RED(31),
-    /** What holds, or was granted. */
+    /** Successes and grants. */
     GREEN(32),
-    /** What needs attention. */
+    /** Warnings. */
     YELLOW(33),
     /** Headings. */
     BOLD(1),
-    /** What matters less. */
+    /** Less important text. */
     FAINT(2);
 
     private final int code;
@@ -19,12 +19,7 @@ public enum Paint {
         this.code = code;
     }
 
-    /**
-     * Paints a text.
-     *
-     * @param text of one line
-     * @return the text between escape sequences
-     */
+    /** Returns one line of text between this style's escape sequences. */
     String on(final String text) {
         return "\033[" + code + "m" + text + "\033[0m";
     }

@@ -4,10 +4,10 @@ import io.fencegate.codecs.text.NameText;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says what a command waits for, once that takes longer than two seconds: on a terminal as a line that counts the
- * seconds and goes away, else as one plain line. Always on standard error.
+ * Shows on standard error what a command is waiting for, once the wait exceeds two seconds. On a terminal the line
+ * counts seconds and is erased afterwards; elsewhere it is printed once.
  *
- * <p>Begun, told and closed by the command's thread; a thread of its own shows it.
+ * <p>The command's thread starts, updates and closes it. A thread of its own prints.
  */
 public final class Progress implements AutoCloseable {
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(2);
@@ -29,17 +29,15 @@ public final class Progress implements AutoCloseable {
     }
 
     /**
-     * Begins to wait.
+     * Starts an indicator, which the caller closes when the wait ends.
      *
-     * @param terminal whose standard error shows it
-     * @param what the command waits for, as "waiting for …"
-     * @return closes with the wait
+     * @param what the message, such as "waiting for the gateway"
      */
     public static Progress begin(final Terminal terminal, final String what) {
         return begin(terminal, what, QUIET_NS);
     }
 
-    /** A wait that is told after another time. */
+    /** Starts an indicator that appears after {@code quietNs}. */
     static Progress begin(final Terminal terminal, final String what, final long quietNs) {
         final Progress progress = new Progress(terminal, what, quietNs);
         final Thread thread = new Thread(progress::show, "progress");
@@ -48,18 +46,14 @@ public final class Progress implements AutoCloseable {
         return progress;
     }
 
-    /**
-     * The command waits for something else now.
-     *
-     * @param next what it waits for
-     */
+    /** Replaces the message. */
     public void now(final String next) {
         synchronized (lock) {
             what = NameText.printable(next);
         }
     }
 
-    /** The wait is over: what was shown on a terminal goes away. */
+    /** Stops the indicator, and erases its line on a terminal. */
     @Override
     public void close() {
         synchronized (lock) {

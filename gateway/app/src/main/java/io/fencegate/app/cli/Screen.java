@@ -6,25 +6,15 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What standard output and standard error can show: lines that change, and colours.
+ * Whether standard output and standard error are terminals, and whether they are coloured.
  *
- * <p>Immutable; any thread.
- *
- * @param outIsTerminal whether a person looks at standard output
- * @param errIsTerminal whether a person looks at standard error
- * @param outHasColors whether standard output is painted
- * @param errHasColors whether standard error is painted
+ * <p>Immutable.
  */
 public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHasColors, boolean errHasColors) {
-    /** Files or pipes. */
+    /** No terminal and no colours, as for files or pipes. */
     public static final Screen NONE = new Screen(false, false, false, false);
 
-    /**
-     * What the outputs of this process are connected with.
-     *
-     * @param environment {@code NO_COLOR} and {@code TERM=dumb} forbid colours
-     * @return the screen
-     */
+    /** Inspects this process's outputs. {@code NO_COLOR} and {@code TERM=dumb} disable colours. */
     static Screen ofProcess(final Map<String, String> environment) {
         final boolean out = isTerminal(1);
         final boolean err = isTerminal(2);
@@ -33,12 +23,7 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
         return new Screen(out, err, out && allowed, err && allowed);
     }
 
-    /**
-     * The same for a user who says whether there shall be colours.
-     *
-     * @param choice of the user
-     * @return a copy
-     */
+    /** Returns a copy with {@code --color} applied. */
     Screen with(final ColorChoice choice) {
         return switch (choice) {
             case AUTO -> this;
@@ -47,29 +32,17 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
         };
     }
 
-    /**
-     * Paints a text for standard output.
-     *
-     * @param paint colour
-     * @param text of one line
-     * @return the text as it shall be printed
-     */
+    /** Styles one line for standard output, if that is coloured. */
     public String out(final Paint paint, final String text) {
         return outHasColors ? paint.on(text) : text;
     }
 
-    /**
-     * Paints a text for standard error.
-     *
-     * @param paint colour
-     * @param text of one line
-     * @return the text as it shall be printed
-     */
+    /** Styles one line for standard error, if that is coloured. */
     public String err(final Paint paint, final String text) {
         return errHasColors ? paint.on(text) : text;
     }
 
-    /** The kernel tells what a descriptor is; where it does not, the JVM knows of both outputs together. */
+    /** Uses {@code /proc} if possible, because the JVM cannot check a single stream. */
     private static boolean isTerminal(final int descriptor) {
         final Path link = Path.of("/proc/self/fd/" + descriptor);
         try {

@@ -30,11 +30,9 @@ public final class ServerLog implements AutoCloseable {
     }
 
     /**
-     * Turns the process's messages into log lines, until the result is closed.
+     * Formats the process's messages as log lines until the result is closed.
      *
      * @param err standard error
-     * @param format of the lines
-     * @return the open log
      */
     public static ServerLog open(final PrintStream err, final LogFormat format) {
         final ServerLog log = new ServerLog(err, format);
@@ -42,36 +40,20 @@ public final class ServerLog implements AutoCloseable {
         return log;
     }
 
-    /**
-     * Writes a message now, which may block.
-     *
-     * @param err where it goes; it is a log line if the open log has this stream
-     * @param level of the message
-     * @param message the text
-     */
+    /** Writes a message now, which may block. It is a log line if the open log has the stream {@code err}. */
     public static void write(final PrintStream err, final Level level, final String message) {
         final ServerLog log = current;
         err.println(log != null && log.err == err ? log.line(level, message) : PREFIX + NameText.printable(message));
         err.flush();
     }
 
-    /**
-     * Writes a message now, to the open log or else to the process's standard error.
-     *
-     * @param level of the message
-     * @param message the text
-     */
+    /** Writes a message now, to the open log or else to the process's standard error. */
     public static void write(final Level level, final String message) {
         final ServerLog log = current;
         write(log == null ? System.err : log.err, level, message);
     }
 
-    /**
-     * Logs without blocking, with the time of the call. Does nothing if no log is open.
-     *
-     * @param level of the message
-     * @param message the text
-     */
+    /** Logs without blocking, with the time of the call. Does nothing if no log is open. */
     public static void writeLater(final Level level, final String message) {
         final ServerLog log = current;
         if (log != null) {

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How tokens, clients and keys look on the terminal.
+ * Formats and parses tokens, clientIds, leases and key fingerprints for the command line.
  *
- * <p>Pure functions; any thread.
+ * <p>Thread-safe.
  */
 public final class Shapes {
     private static final int FINGERPRINT_DIGITS = 16;
@@ -22,34 +22,17 @@ public final class Shapes {
 
     private Shapes() {}
 
-    /**
-     * A client's identity.
-     *
-     * @param clientId 64 bits
-     * @return 16 hexadecimal digits
-     */
+    /** Formats a clientId as 16 hexadecimal digits. */
     public static String clientId(final long clientId) {
         return String.format("%016x", clientId);
     }
 
-    /**
-     * Puts a token and its parts.
-     *
-     * @param object that takes them
-     * @param token a valid token
-     * @return the object
-     */
+    /** Adds a valid token, its term and its serial to an object, and returns the object. */
     public static JsonObject putToken(final JsonObject object, final long token) {
         return object.putExact("token", token).put("term", Token.term(token)).put("serial", Token.serial(token));
     }
 
-    /**
-     * A lease that its holder has, as commands tell it.
-     *
-     * @param verdict that gave it
-     * @param lease with its ticket
-     * @return a new object
-     */
+    /** Returns the JSON form of a granted or renewed lease, including its ticket. */
     public static JsonObject lease(final String verdict, final Lease lease) {
         return putToken(
                         new JsonObject()
@@ -62,22 +45,15 @@ public final class Shapes {
                 .put("remainingMs", lease.remainingMs());
     }
 
-    /**
-     * A token for people.
-     *
-     * @param token a valid token, or 0 for none
-     * @return {@code decimal (term/serial)}
-     */
+    /** Formats a token as {@code decimal (term/serial)}, and 0 as {@code none}. */
     public static String token(final long token) {
         return token == 0 ? "none" : Token.describe(token);
     }
 
     /**
-     * Reads a token.
+     * Parses a token that is given as a number or as {@code term/serial}.
      *
-     * @param text a number, or term/serial
-     * @return a valid token
-     * @throws CommandException USAGE if it is none
+     * @throws CommandException USAGE if it is invalid
      */
     public static long parseToken(final String text) {
         try {
@@ -95,11 +71,10 @@ public final class Shapes {
     }
 
     /**
-     * Reads an external token, which has no term and serial.
+     * Parses an external token: a positive number without term and serial.
      *
-     * @param option that carried it, for the error
+     * @param option the option's name, for the error message
      * @param text in decimal, or in hexadecimal after {@code 0x} as ZooKeeper prints a zxid
-     * @return a positive number
      */
     public static long parseNumber(final String option, final String text) {
         final String digits = text.strip();
@@ -115,12 +90,7 @@ public final class Shapes {
         return number.longValue();
     }
 
-    /**
-     * Formats a grant's token.
-     *
-     * @param grant of the sequencer or an external issuer
-     * @return the token, with its term and serial if it has them
-     */
+    /** Formats a grant's token, with its term and serial unless it is external. */
     public static String token(final Grant grant) {
         return Issuer.isMark(grant.seal()) ? Long.toString(grant.token()) : token(grant.token());
     }
@@ -134,22 +104,15 @@ public final class Shapes {
         return refusal;
     }
 
-    /**
-     * A key of the seals, without showing it.
-     *
-     * @param fingerprint of the key
-     * @return 16 hexadecimal digits
-     */
+    /** Formats a seal key's fingerprint as 16 hexadecimal digits. */
     public static String fingerprint(final long fingerprint) {
         return String.format("%016x", fingerprint);
     }
 
     /**
-     * Reads a fingerprint.
+     * Parses the output of {@link #fingerprint}.
      *
-     * @param text as {@link #fingerprint} gives it
-     * @return the fingerprint
-     * @throws CommandException USAGE if it is none
+     * @throws CommandException USAGE if it is invalid
      */
     public static long parseFingerprint(final String text) {
         if (text.length() != FINGERPRINT_DIGITS || !text.chars().allMatch(HexFormat::isHexDigit)) {
@@ -160,13 +123,7 @@ public final class Shapes {
         return HexFormat.fromHexDigitsToLong(text);
     }
 
-    /**
-     * Adds a holder's {@code label} and {@code principal}, each empty if unknown.
-     *
-     * @param object to add them to
-     * @param identity of the holder
-     * @return the object
-     */
+    /** Adds a holder's {@code label} and {@code principal}, each empty if unknown, and returns the object. */
     public static JsonObject putIdentity(final JsonObject object, final HolderIdentity identity) {
         return object.put("label", identity.label())
                 .put("principal", identity.principal().name());

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * This process's standard output, which says why it cannot be written, once: who ends because nobody reads says nothing, but a
- * full disk is not nobody.
+ * This process's standard output. It reports the first write error, such as a full disk, on standard error. A closed
+ * pipe or socket is not reported.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class StandardOutput extends FileOutputStream {
     private static final Path SELF = Path.of("/proc/self/fd/1");
@@ -34,7 +34,7 @@ final class StandardOutput extends FileOutputStream {
         }
     }
 
-    /** Pipes and sockets fail when nobody reads them any more. What the error says of it depends on the language. */
+    /** Inspects the descriptor, because the error message for a broken pipe depends on the locale. */
     private static boolean isReadByOthers() {
         try {
             return Files.readSymbolicLink(SELF).toString().matches("(pipe|socket):.*");

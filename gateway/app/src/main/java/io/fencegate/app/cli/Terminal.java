@@ -13,38 +13,25 @@ import java.util.Map;
 import org.slf4j.event.Level;
 
 /**
- * What a command sees of the world around it: data goes to {@code out}, messages go to {@code err}.
- *
- * <p>The streams are shared by all threads of the process.
+ * A command's standard streams and environment. All threads of the process share the streams.
  *
  * @param in standard input
- * @param out standard output: data only
- * @param err standard error: messages only
- * @param environment variables by name
- * @param screen what the two outputs can show
+ * @param out standard output, only for data
+ * @param err standard error, only for messages
+ * @param environment the environment variables
+ * @param screen whether the outputs are terminals, and coloured
  */
 public record Terminal(
         InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, Screen screen) {
     private static final int OUT_BUFFER_LENGTH = 1 << 16;
 
-    /**
-     * Streams that are no terminals.
-     *
-     * @param in standard input
-     * @param out standard output: data only
-     * @param err standard error: messages only
-     * @param environment variables by name
-     */
+    /** Wraps streams that are not connected to a terminal. */
     public Terminal(
             final InputStream in, final PrintStream out, final PrintStream err, final Map<String, String> environment) {
         this(in, out, err, environment, Screen.NONE);
     }
 
-    /**
-     * The terminal of this process.
-     *
-     * @return standard input, output and error in UTF-8 whatever the locale, and environment
-     */
+    /** Returns this process's streams and environment. Output is UTF-8 in any locale. */
     public static Terminal ofProcess() {
         return new Terminal(
                 System.in,
@@ -57,67 +44,41 @@ public record Terminal(
                 Screen.ofProcess(System.getenv()));
     }
 
-    /**
-     * The same terminal for a user who says whether there shall be colours.
-     *
-     * @param choice of the user
-     * @return a copy
-     */
+    /** Returns a copy with {@code --color} applied. */
     public Terminal with(final ColorChoice choice) {
         return new Terminal(in, out, err, environment, screen.with(choice));
     }
 
-    /**
-     * Standard output for those who write characters.
-     *
-     * @return a writer that flushes at each line
-     */
+    /** Returns a writer for standard output that flushes after each line. */
     public PrintWriter outWriter() {
         return new PrintWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), true);
     }
 
-    /**
-     * Standard error for those who write characters.
-     *
-     * @return a writer that flushes at each line
-     */
+    /** Returns a writer for standard error that flushes after each line. */
     public PrintWriter errWriter() {
         return new PrintWriter(new OutputStreamWriter(err, StandardCharsets.UTF_8), true);
     }
 
-    /**
-     * Says something to the user.
-     *
-     * @param message a sentence
-     */
+    /** Prints a message on standard error, as a log line if a {@link ServerLog} is open. */
     public void say(final String message) {
         ServerLog.write(err, Level.INFO, message);
     }
 
-    /**
-     * Says something to the user, soon: for threads that must not wait for a terminal that stands still.
-     *
-     * @param message a sentence
-     */
+    /** Like {@link #say}, but on a background thread, for callers that must not block. */
     public void sayAside(final String message) {
         Aside.say(() -> say(message));
     }
 
-    /**
-     * Tells the user of a failure.
-     *
-     * @param message a sentence
-     */
+    /** Prints an error message on standard error. */
     public void complain(final String message) {
         err.println(screen.err(Paint.RED, "fencegate:") + " " + NameText.printable(message));
         err.flush();
     }
 
     /**
-     * Prints one line of data.
+     * Prints and flushes one line on standard output.
      *
-     * @param line without a line feed
-     * @throws OutputClosedException if nobody reads standard output any more
+     * @throws OutputClosedException if standard output is closed
      */
     public void print(final String line) {
         out.println(line);
@@ -125,9 +86,9 @@ public record Terminal(
     }
 
     /**
-     * Hands everything printed so far to whoever reads it.
+     * Flushes standard output.
      *
-     * @throws OutputClosedException if nobody reads standard output any more
+     * @throws OutputClosedException if it is closed
      */
     public void flush() {
         if (out.checkError()) {

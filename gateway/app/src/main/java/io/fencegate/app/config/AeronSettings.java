@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Aeron's own settings under their own names, as Aeron's classes declare them, so that a name that Aeron does not know
- * is a mistake here as well. They reach Aeron as system properties, before its classes are initialised.
+ * Aeron's own settings. The names come from Aeron's classes, so a name that Aeron does not know is rejected. They reach
+ * Aeron as system properties, before its classes are initialised.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class AeronSettings {
     private static final String PREFIX = "aeron.";
@@ -35,11 +35,7 @@ public final class AeronSettings {
 
     private AeronSettings() {}
 
-    /**
-     * Every setting that Aeron declares. The empty text leaves the choice to Aeron.
-     *
-     * @return in the order of their names
-     */
+    /** Returns every setting that Aeron declares, sorted by name. An empty value selects Aeron's default. */
     public static List<Setting<?>> all() {
         final Map<String, Setting<?>> settings = new TreeMap<>();
         for (final Class<?> type : DECLARED_BY) {
@@ -55,21 +51,16 @@ public final class AeronSettings {
         return new ArrayList<>(settings.values());
     }
 
-    /**
-     * Whether a setting is Aeron's.
-     *
-     * @param name of a setting
-     * @return true if it reaches Aeron as it stands
-     */
+    /** Returns whether a setting is passed on to Aeron. */
     public static boolean isAerons(final String name) {
         return name.startsWith(PREFIX);
     }
 
     /**
-     * Hands the settings to Aeron. Call it before anything else of Aeron is touched, {@link #all()} included: some of its
-     * classes read their properties once, when they are initialised.
+     * Sets Aeron's system properties. Call this before any other use of Aeron, including {@link #all()}, because some
+     * of its classes read their properties only when they are initialised.
      *
-     * @param sources in rising order of precedence, not checked yet
+     * @param sources in ascending order of precedence; not validated yet
      */
     public static void apply(final List<Source> sources) {
         for (final Source source : sources) {

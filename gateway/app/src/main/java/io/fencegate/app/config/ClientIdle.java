@@ -7,15 +7,15 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** How a command waits for a response. */
+/** The values of {@code client.idle}: how a command waits for a response. */
 public enum ClientIdle {
     /** Spins and yields briefly, then sleeps. */
     BACKOFF(ClientConfig.IDLE_STRATEGIES_DEFAULT),
     /** Sleeps a millisecond between polls. */
     SLEEP(SleepingMillisIdleStrategy::new),
-    /** Lets other threads run, and never sleeps. */
+    /** Yields the core, and never sleeps. */
     YIELD(YieldingIdleStrategy::new),
-    /** Never gives the core away. */
+    /** Busy-spins. */
     SPIN(BusySpinIdleStrategy::new);
 
     private final Supplier<IdleStrategy> strategies;
@@ -24,7 +24,7 @@ public enum ClientIdle {
         this.strategies = strategies;
     }
 
-    /** For the client's configuration. @return creates a new strategy at each call */
+    /** Returns a supplier that creates a new strategy on each call. */
     public Supplier<IdleStrategy> strategies() {
         return strategies;
     }

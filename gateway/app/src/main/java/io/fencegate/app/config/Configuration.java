@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Every setting with its value and its origin: parsed, validated and frozen before anything is built. Opens nothing.
+ * The value and origin of every setting, parsed and validated before anything is built. It opens nothing.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  */
 public final class Configuration {
-    /** What stands as origin where nobody said anything. */
+    /** The origin of a setting that has its default value. */
     public static final String DEFAULT_ORIGIN = "default";
 
     private final Map<Setting<?>, Entry> entries;
@@ -21,12 +21,11 @@ public final class Configuration {
     }
 
     /**
-     * Reads all settings.
+     * Parses all settings.
      *
-     * @param settings that exist
-     * @param sources in rising order of precedence
-     * @return the configuration
-     * @throws ConfigurationException that names the unknown settings and the invalid values, up to 20
+     * @param settings the declared settings
+     * @param sources in ascending order of precedence
+     * @throws ConfigurationException naming up to 20 unknown settings and invalid values
      */
     public static Configuration of(final List<Setting<?>> settings, final List<Source> sources) {
         final Map<String, Setting<?>> byName = new LinkedHashMap<>();
@@ -59,43 +58,23 @@ public final class Configuration {
         return new Configuration(entries);
     }
 
-    /**
-     * The value of a setting.
-     *
-     * @param setting one of those that exist
-     * @param <T> its type
-     * @return the value
-     */
+    /** Returns the parsed value of a declared setting. */
     @SuppressWarnings("unchecked")
     public <T> T get(final Setting<T> setting) {
         return (T) entry(setting).value();
     }
 
-    /**
-     * The text from which the value was read.
-     *
-     * @param setting one of those that exist
-     * @return the text
-     */
+    /** Returns the text from which the value was parsed. */
     public String text(final Setting<?> setting) {
         return entry(setting).text();
     }
 
-    /**
-     * Who said so.
-     *
-     * @param setting one of those that exist
-     * @return the origin
-     */
+    /** Returns where the value came from, such as a file or a flag. */
     public String origin(final Setting<?> setting) {
         return entry(setting).origin();
     }
 
-    /**
-     * All settings, in the order of their declaration.
-     *
-     * @return the settings
-     */
+    /** Returns all settings, in declaration order. */
     public List<Setting<?>> settings() {
         return List.copyOf(entries.keySet());
     }
@@ -103,9 +82,8 @@ public final class Configuration {
     /**
      * Returns a copy with some settings replaced.
      *
-     * @param values the text of each
-     * @param origin who set them
-     * @return the copy
+     * @param values the new text of each setting
+     * @param origin where the new values came from
      */
     public Configuration with(final Map<Setting<?>, String> values, final String origin) {
         final Map<Setting<?>, Entry> changed = new LinkedHashMap<>(entries);
@@ -137,7 +115,7 @@ public final class Configuration {
         return nearest;
     }
 
-    /** Levenshtein's distance: how many letters to change, add or leave out. */
+    /** Returns the Levenshtein distance. */
     private static int distance(final String a, final String b) {
         int[] above = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
@@ -155,7 +133,7 @@ public final class Configuration {
         return above[b.length()];
     }
 
-    /** One value, its text, and who said so. */
+    /** A parsed value, its text and its origin. */
     private record Entry(Object value, String text, String origin) {
         private static Entry of(final Setting<?> setting, final String text, final String origin) {
             return new Entry(setting.reader().read(text), text, origin);

@@ -3,18 +3,11 @@ package io.fencegate.app.config;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/**
- * The configuration is wrong: the message says which setting of which origin, and what would be right.
- */
+/** An invalid configuration. The message names the setting, its value and origin, and what is expected. */
 public final class ConfigurationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int LISTED_MAX = 20;
 
-    /**
-     * A sentence for the user.
-     *
-     * @param message names the setting, its value and its origin
-     */
     public ConfigurationException(final String message) {
         super(message);
     }

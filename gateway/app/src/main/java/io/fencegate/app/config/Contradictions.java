@@ -6,21 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings that are values each, and make no sense together.
+ * Rejects settings that are each valid but conflict with one another.
  *
- * <p>Pure functions; any thread.
+ * <p>Thread-safe.
  */
 public final class Contradictions {
-    /** Ports that a node of a deployed sequencer uses, from its own on. */
+    /** The number of consecutive ports that a sequencer node uses. */
     private static final int PORTS_PER_MEMBER = 5;
 
     private Contradictions() {}
 
     /**
-     * Checks a configuration before anything is built from it.
+     * Validates a configuration before anything is built from it.
      *
-     * @param configuration to check
-     * @throws ConfigurationException that names every contradiction
+     * @throws ConfigurationException naming every conflict
      */
     public static void check(final Configuration configuration) {
         final List<String> found = new ArrayList<>();

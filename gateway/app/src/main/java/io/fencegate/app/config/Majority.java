@@ -1,12 +1,12 @@
 package io.fencegate.app.config;
 
-/** How many nodes a sequencer has: an odd number, so that every split leaves a majority. */
+/** The number of nodes in a sequencer or gateway cluster. It is odd, so that one side of a split is a majority. */
 public enum Majority {
-    /** No node may fail. */
+    /** Tolerates no failed node. */
     ONE(1),
-    /** One node may fail. */
+    /** Tolerates one failed node. */
     THREE(3),
-    /** Two nodes may fail. */
+    /** Tolerates two failed nodes. */
     FIVE(5);
 
     private final int count;
@@ -15,21 +15,11 @@ public enum Majority {
         this.count = count;
     }
 
-    /**
-     * The number of nodes.
-     *
-     * @return 1, 3 or 5
-     */
     public int count() {
         return count;
     }
 
-    /**
-     * Reads the number.
-     *
-     * @param text 1, 3 or 5
-     * @return the value
-     */
+    /** Parses 1, 3 or 5. */
     static Majority read(final String text) {
         for (final Majority value : values()) {
             if (Integer.toString(value.count).equals(text)) {

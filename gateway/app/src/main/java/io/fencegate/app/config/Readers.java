@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The readers of the settings' types: numbers, sizes, durations, choices, paths.
+ * Creates the {@link SettingReader}s for numbers, sizes, durations, choices, addresses and paths. Ranges are inclusive.
  *
- * <p>Pure functions; any thread.
+ * <p>Thread-safe.
  */
 public final class Readers {
     private static final Pattern MONTHS_OR_MINUTES = Pattern.compile("[^Tt]*\\d\\h*M(?![A-Za-z]).*");
@@ -29,11 +29,7 @@ public final class Readers {
 
     private Readers() {}
 
-    /**
-     * Any text.
-     *
-     * @return its reader
-     */
+    /** Reads any text. */
     public static SettingReader<String> text() {
         return text -> text;
     }
@@ -48,13 +44,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * A whole number.
-     *
-     * @param min lowest value
-     * @param max highest value
-     * @return its reader
-     */
+    /** Reads a whole number. */
     public static SettingReader<Integer> integer(final int min, final int max) {
         return text -> {
             final String expected = "expected a whole number from " + min + " to " + max;
@@ -67,11 +57,8 @@ public final class Readers {
     }
 
     /**
-     * A size in bytes: {@code 512}, {@code 64k}, {@code 16m}, {@code 1GB}, {@code 1.5 GiB}; all units are powers of 1024.
-     *
-     * @param min lowest value
-     * @param max highest value
-     * @return its reader
+     * Reads a size in bytes, such as {@code 512}, {@code 64k}, {@code 1GB} or {@code 1.5 GiB}. All units are powers of
+     * 1024.
      */
     public static SettingReader<Long> size(final long min, final long max) {
         return text -> {
@@ -82,11 +69,8 @@ public final class Readers {
     }
 
     /**
-     * A duration, read as milliseconds: {@code 50ms}, {@code 30s}, {@code 10 min}, {@code 1h30m}, {@code 2w}, {@code PT30S}.
-     *
-     * @param minMs lowest value in milliseconds
-     * @param maxMs highest value in milliseconds
-     * @return its reader
+     * Reads a duration as milliseconds, such as {@code 50ms}, {@code 10 min}, {@code 1h30m}, {@code 2w} or
+     * {@code PT30S}.
      */
     public static SettingReader<Long> durationMs(final long minMs, final long maxMs) {
         return text -> {
@@ -96,13 +80,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * The age at which data is deleted: a duration in which {@code M} is refused, because it may mean months.
-     *
-     * @param minMs lowest value in milliseconds
-     * @param maxMs highest value in milliseconds
-     * @return its reader
-     */
+    /** Reads the age at which data is deleted: a duration in which {@code M} is refused, because it may mean months. */
     public static SettingReader<Long> retentionMs(final long minMs, final long maxMs) {
         return text -> {
             if (MONTHS_OR_MINUTES.matcher(text).matches()) {
@@ -113,13 +91,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * One of an enum's values, written in lower case with hyphens.
-     *
-     * @param type of the value
-     * @param <E> type of the value
-     * @return its reader
-     */
+    /** Reads an enum constant. Case is ignored, and a hyphen matches an underscore. */
     public static <E extends Enum<E>> SettingReader<E> choice(final Class<E> type) {
         return text -> {
             final List<String> names = new ArrayList<>();
@@ -134,11 +106,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * Yes or no, as {@code true} or {@code false}.
-     *
-     * @return its reader
-     */
+    /** Reads {@code true}, {@code yes} or {@code on}, and {@code false}, {@code no} or {@code off}. */
     public static SettingReader<Boolean> yesNo() {
         return text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
@@ -147,11 +115,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * An address and a port: {@code host:port}.
-     *
-     * @return its reader
-     */
+    /** Reads {@code host:port}. */
     public static SettingReader<String> endpoint() {
         return text -> {
             if (!isEndpoint(text)) {
@@ -162,11 +126,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * The nodes of a sequencer as a client names them: {@code 0=host:port,1=host:port}; the empty text is none.
-     *
-     * @return its reader
-     */
+    /** Reads a sequencer's nodes as {@code 0=host:port,1=host:port}. The list may be empty. */
     public static SettingReader<String> numberedEndpoints() {
         return text -> {
             final String[] nodes = text.split("\\h*,\\h*", -1);
@@ -181,11 +141,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * The name of a principal.
-     *
-     * @return its reader
-     */
+    /** Reads a principal's name. */
     public static SettingReader<String> principal() {
         return text -> {
             if (!Principal.isName(text)) {
@@ -195,11 +151,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * A channel as Aeron writes it.
-     *
-     * @return its reader
-     */
+    /** Reads an Aeron channel URI. */
     public static SettingReader<String> channel() {
         return text -> {
             channelOf(text);
@@ -207,11 +159,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * A gateway's channel, or its members' channels separated by commas; the empty text is none.
-     *
-     * @return its reader
-     */
+    /** Reads a gateway's channel, which may be empty. Commas separate members, and semicolons partitions. */
     public static SettingReader<String> gatewayChannel() {
         return text -> {
             if (!text.isEmpty()) {
@@ -225,13 +173,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * Values separated by commas; the empty text is none.
-     *
-     * @param reader of each value
-     * @param <T> type of each value
-     * @return its reader
-     */
+    /** Reads a comma-separated list, which may be empty. */
     public static <T> SettingReader<List<T>> list(final SettingReader<T> reader) {
         return text -> {
             final List<T> values = new ArrayList<>();
@@ -244,11 +186,7 @@ public final class Readers {
         };
     }
 
-    /**
-     * A path of this machine.
-     *
-     * @return its reader
-     */
+    /** Reads a path and makes it absolute. */
     public static SettingReader<Path> path() {
         return text -> {
             try {
@@ -259,24 +197,13 @@ public final class Readers {
         };
     }
 
-    /**
-     * A value that may be left out by an empty text.
-     *
-     * @param reader of the value where it is there
-     * @param <T> type of the value
-     * @return its reader
-     */
+    /** Reads an optional value, which is absent if the text is empty. */
     public static <T> SettingReader<Optional<T>> optional(final SettingReader<T> reader) {
         final Function<String, Optional<T>> whereThere = text -> Optional.of(reader.read(text));
         return text -> text.isEmpty() ? Optional.empty() : whereThere.apply(text);
     }
 
-    /**
-     * A duration as {@link #durationMs} reads it.
-     *
-     * @param ms in milliseconds
-     * @return the text
-     */
+    /** Formats a duration so that {@link #durationMs} can read it. */
     public static String formatMs(final long ms) {
         if (ms > 86_400_000 && ms % 86_400_000 == 0) {
             return ms / 86_400_000 + "d";

@@ -1,18 +1,16 @@
 package io.fencegate.app.config;
 
 /**
- * One thing that can be configured: its name, its default, how its text is read, and what it is for.
+ * The declaration of one setting. Immutable.
  *
- * <p>Immutable; any thread.
- *
- * @param name words in lowerCamelCase joined by dots, unique
- * @param fallback the text that holds where nobody says otherwise
- * @param reader turns the text into the value, and refuses what is no value
- * @param help one sentence for people: what it does, and its unit
- * @param <T> type of the value
+ * @param name unique; lowerCamelCase words joined by dots
+ * @param fallback the text of the default value
+ * @param reader parses and validates the text
+ * @param help what the setting does, and its unit
+ * @param <T> the value's type
  */
 public record Setting<T>(String name, String fallback, SettingReader<T> reader, String help) {
-    /** Checks that the default is a value of its own setting. */
+    /** Checks that the name and help are not empty, and that the default is valid. */
     public Setting {
         if (name.isEmpty() || help.isEmpty()) {
             throw new IllegalArgumentException("a setting needs a name and a help text: name=" + name);

@@ -1,20 +1,16 @@
 package io.fencegate.app.config;
 
 /**
- * Turns the text of a setting into its value.
+ * Parses the text of a setting. Implementations are thread-safe.
  *
- * <p>Pure; any thread.
- *
- * @param <T> type of the value
+ * @param <T> the value's type
  */
 @FunctionalInterface
 public interface SettingReader<T> {
     /**
-     * Reads a text.
+     * Parses the trimmed text from a file, a system property or a flag.
      *
-     * @param text as it stands in a file, a system property or a flag, without blanks around it
-     * @return the value
-     * @throws IllegalArgumentException whose message says what would be right, fit to follow "name=text: "
+     * @throws IllegalArgumentException whose message states what is expected; it is printed after "name=text: "
      */
     T read(String text);
 }

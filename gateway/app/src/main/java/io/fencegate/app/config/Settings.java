@@ -18,11 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Every setting of Fencegate.
- *
- * <p>Constants; any thread.
- */
+/** Every setting of Fencegate. Each is documented by its help text. */
 public final class Settings {
     /** The most partitions that one process runs. */
     public static final int PARTITIONS_MAX = 16;
@@ -32,13 +28,12 @@ public final class Settings {
     private static final long MIB = 1L << 20;
     private static final long DAY_MS = 24 * 60 * 60 * 1_000L;
 
-    /** A hundred years: more does not fit into nanoseconds for long. */
+    /** 100 years, which still fits a {@code long} in nanoseconds. */
     public static final long JOURNAL_AGE_MAX_MS = 36_500 * DAY_MS;
 
-    /** More sessions than that do not fit into the heap of any profile. */
+    /** More sessions do not fit into the heap of any profile. */
     private static final int GATEWAY_SESSIONS_MAX = 4096;
 
-    /** Whether the gateway's line has a core of its own. */
     public static final Setting<ThreadsMode> THREADS_MODE = new Setting<>(
             "threads.mode",
             "shared",
@@ -47,7 +42,6 @@ public final class Settings {
                     + " the event loop has its own core and all other threads stay off it (needs 2 cores)."
                     + " dedicated: threads.cores places each thread (needs 4 cores).");
 
-    /** What a thread does when there is no work. */
     public static final Setting<ThreadsIdle> THREADS_IDLE = new Setting<>(
             "threads.idle",
             "backoff",
@@ -56,7 +50,6 @@ public final class Settings {
                     + " poll, sleeping up to 1 ms. yield: poll, yielding the core. spin: busy-spin."
                     + " yield and spin need threads.mode=pinned or dedicated.");
 
-    /** Cores to pin to. */
     public static final Setting<List<Integer>> THREADS_CORES = new Setting<>(
             "threads.cores",
             "",
@@ -67,7 +60,6 @@ public final class Settings {
                     + " With pinned, only the event loop's core, or empty for the one that plan proposes."
                     + " With shared, it must be empty.");
 
-    /** Cores of the media driver. */
     public static final Setting<List<Integer>> DRIVER_CORES = new Setting<>(
             "driver.cores",
             "",
@@ -77,14 +69,13 @@ public final class Settings {
                     + " conductor, sender, receiver, executor. SHARED_NETWORK: conductor, network, executor."
                     + " SHARED: driver, executor. Unlisted threads are not pinned and must not spin.");
 
-    /** Where the journal lies. */
     public static final Setting<Optional<Path>> JOURNAL_DIRECTORY = new Setting<>(
             "journal.directory",
             "",
             Readers.optional(Readers.path()),
             "Directory of the gateway's journal. Empty: journal/ under --dir.");
 
-    /** What an accepted write survives. A member syncs, so {@code replicated} reads as DISK; see {@link #isReplicated}. */
+    /** A member syncs to disk, so {@code replicated} is read as DISK; see {@link #isReplicated}. */
     public static final Setting<Durability> JOURNAL_DURABILITY = new Setting<>(
             "journal.durability",
             "process",
@@ -94,14 +85,12 @@ public final class Settings {
                     + " power loss too, because the write is synced before it is acknowledged. replicated:"
                     + " also the loss of a minority of 3 or 5 gateway members, with their disks.");
 
-    /** Length of the journal's files. */
     public static final Setting<Long> JOURNAL_SEGMENT_LENGTH = new Setting<>(
             "journal.segment.length",
             "64m",
             Readers.size(MIB, 1024 * MIB),
             "Size of each journal segment file, 1m to 1g. The next segment is allocated in advance.");
 
-    /** Space that writes leave alone. */
     public static final Setting<Long> JOURNAL_FREE_FLOOR = new Setting<>(
             "journal.free.floor",
             "256m",
@@ -109,7 +98,6 @@ public final class Settings {
             "Disk reserve: free space that the journal leaves unused, 0 to 1t."
                     + " Writes are refused with STORAGE_FULL rather than use it.");
 
-    /** How much history stays. */
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_LENGTH = new Setting<>(
             "journal.retain.length",
             "",
@@ -117,7 +105,6 @@ public final class Settings {
             "Amount of journal history to keep, such as 100g; at least 1m."
                     + " Older segments are removed, but each resource's last record is kept. Empty: no size limit.");
 
-    /** How old history may get. */
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_AGE = new Setting<>(
             "journal.retain.age",
             "",
@@ -125,14 +112,12 @@ public final class Settings {
             "Age of journal history to keep, such as 30d; at least 60s."
                     + " Older segments are removed, but each resource's last record is kept. Empty: no age limit.");
 
-    /** Longest payload. */
     public static final Setting<Integer> PAYLOAD_LENGTH_MAX = new Setting<>(
             "payload.length.max",
             Integer.toString(WireLimits.PAYLOAD_LENGTH_MAX),
             Readers.integer(1, WireLimits.PAYLOAD_LENGTH_MAX),
             "Largest payload that the gateway accepts, 1 to " + WireLimits.PAYLOAD_LENGTH_MAX + " bytes.");
 
-    /** Where requests come in over UDP. */
     public static final Setting<Optional<String>> GATEWAY_UDP_REQUESTS = new Setting<>(
             "gateway.udp.requests",
             "",
@@ -140,7 +125,6 @@ public final class Settings {
             "UDP host:port on which the gateway receives requests."
                     + " Set it together with gateway.udp.answers. Empty: local IPC clients only.");
 
-    /** Where answers are asked for over UDP. */
     public static final Setting<Optional<String>> GATEWAY_UDP_ANSWERS = new Setting<>(
             "gateway.udp.answers",
             "",
@@ -148,7 +132,6 @@ public final class Settings {
             "UDP host:port of the gateway's control endpoint, from which clients receive responses."
                     + " Set it together with gateway.udp.requests.");
 
-    /** The size of a replicated gateway in one process. */
     public static final Setting<Optional<Majority>> GATEWAY_NODES = new Setting<>(
             "gateway.nodes",
             "",
@@ -156,7 +139,6 @@ public final class Settings {
             "Number of gateways that fencegate up runs: 1, or 3 or 5 members of a replicated gateway."
                     + " Empty: 1, or with journal.durability=replicated those in gateway.members, or else 3.");
 
-    /** Where the members of a replicated gateway listen. */
     public static final Setting<List<String>> GATEWAY_MEMBERS = new Setting<>(
             "gateway.members",
             "",
@@ -165,7 +147,6 @@ public final class Settings {
                     + " Each member uses six consecutive UDP ports, starting at its port, and the last one for TCP too."
                     + " Required with --node. Empty: free ports on localhost.");
 
-    /** A member's snapshot interval. */
     public static final Setting<Long> GATEWAY_SNAPSHOT_LENGTH = new Setting<>(
             "gateway.snapshot.length",
             "64m",
@@ -173,7 +154,6 @@ public final class Settings {
             "Growth of a replicated gateway's Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A member keeps about three times this much log.");
 
-    /** When a silent leader is replaced. */
     public static final Setting<Long> CLUSTER_LEADER_TIMEOUT = new Setting<>(
             "cluster.leader.timeout",
             "1s",
@@ -181,7 +161,6 @@ public final class Settings {
             "Silence after which gateway members, and sequencer nodes started with --node, replace their leader;"
                     + " 500ms to 5s. Raise it on every host if a slow network or long pauses cause elections.");
 
-    /** How much log a member keeps for another. */
     public static final Setting<Long> GATEWAY_LOG_BUDGET = new Setting<>(
             "gateway.log.budget",
             "1g",
@@ -189,7 +168,6 @@ public final class Settings {
             "Raft log that a gateway member keeps for one that is down or lagging; at least 1m. A member that falls"
                     + " further behind copies the journal instead. The log since the second-newest snapshot is always kept.");
 
-    /** Cores of a member. */
     public static final Setting<List<Integer>> GATEWAY_CORES = new Setting<>(
             "gateway.cores",
             "",
@@ -197,7 +175,6 @@ public final class Settings {
             "Cores for a gateway member's threads, in the order of sequencer.cores. The service thread runs the"
                     + " event loop. Unlisted threads are not pinned. A single gateway uses threads.cores instead.");
 
-    /** How a member's threads wait. */
     public static final Setting<IdlePolicy> GATEWAY_IDLE = new Setting<>(
             "gateway.idle",
             "wake",
@@ -205,7 +182,6 @@ public final class Settings {
             "Idle strategy of a gateway member's threads, with the values of sequencer.idle. spin needs four cores in"
                     + " gateway.cores and one member per process. A single gateway uses threads.idle instead.");
 
-    /** Who may log in at the gateway. */
     public static final Setting<Optional<Path>> GATEWAY_CREDENTIALS_FILE = new Setting<>(
             "gateway.credentials.file",
             "",
@@ -213,7 +189,6 @@ public final class Settings {
             "Credentials file with the principals that may log in to the gateway (see fencegate"
                     + " credentials). It may be the sequencer's file. Empty: no authentication.");
 
-    /** Sessions of a gateway. */
     public static final Setting<Integer> GATEWAY_SESSIONS = new Setting<>(
             "gateway.sessions",
             Integer.toString(SessionLimits.DEFAULT.sessionsMax()),
@@ -222,7 +197,6 @@ public final class Settings {
                     + ". Each uses up to 6 MiB of the media driver's memory and 128 KiB of the gateway's heap,"
                     + " or 256 KiB of a member's.");
 
-    /** What a gateway does before it serves. */
     public static final Setting<Integer> GATEWAY_WARM_UP = new Setting<>(
             "gateway.warmup",
             "0",
@@ -231,7 +205,6 @@ public final class Settings {
                     + " They get the write path compiled before the first request, and do not go to the"
                     + " gateway's journal.");
 
-    /** Whose tokens the gateway takes. */
     public static final Setting<IssuerRule> TOKENS_ISSUER = new Setting<>(
             "tokens.issuer",
             "sequencer",
@@ -239,7 +212,6 @@ public final class Settings {
             "Source of the tokens that the gateway enforces: sequencer, zookeeper, etcd or counter. The journal is bound"
                     + " to the first issuer of that kind that opens a resource; KIND:NAME allows only that one.");
 
-    /** Which names the gateway takes. */
     public static final Setting<Partition> GATEWAY_PARTITION = new Setting<>(
             "gateway.partition",
             "0/1",
@@ -247,14 +219,12 @@ public final class Settings {
             "This gateway's share of the resource names, as INDEX/COUNT with the index from 0. It is stored with the data"
                     + " at the first start, and cannot change.");
 
-    /** How many partitions {@code up} runs. */
     public static final Setting<Integer> GATEWAY_PARTITIONS = new Setting<>(
             "gateway.partitions",
             "1",
             Readers.integer(1, PARTITIONS_MAX),
             "Number of partitions that fencegate up runs, 1 to " + PARTITIONS_MAX + ". Other commands ignore it.");
 
-    /** Room for fences. */
     public static final Setting<Integer> FENCES_CAPACITY = new Setting<>(
             "fences.capacity",
             "65536",
@@ -262,7 +232,6 @@ public final class Settings {
             "Maximum number of resources at the gateway, 1 to 67108864." + " The memory is allocated at start-up."
                     + " When it is full, the fences of idle resources without a record are reclaimed.");
 
-    /** Room for names. */
     public static final Setting<Long> FENCES_NAMES_LENGTH = new Setting<>(
             "fences.names.length",
             "2m",
@@ -270,7 +239,6 @@ public final class Settings {
             "Total space for resource names at the gateway, 128 bytes to 2047m."
                     + " The memory is allocated at start-up.");
 
-    /** Where the seals' key lies. */
     public static final Setting<Optional<Path>> SEAL_KEY_FILE = new Setting<>(
             "seal.key.file",
             "",
@@ -279,7 +247,6 @@ public final class Settings {
                     + " fencegate up uses seal.key under --dir, creating it if needed;"
                     + " other roles run without a key.");
 
-    /** Where media drivers keep their buffers. */
     public static final Setting<Optional<Path>> MEMORY_DIRECTORY = new Setting<>(
             "memory.directory",
             "",
@@ -287,7 +254,6 @@ public final class Settings {
             "Shared-memory directory for media driver buffers. Empty:"
                     + " /dev/shm if it is writable, otherwise the temporary directory.");
 
-    /** Nodes of the sequencer. */
     public static final Setting<Majority> SEQUENCER_NODES = new Setting<>(
             "sequencer.nodes",
             "3",
@@ -295,7 +261,6 @@ public final class Settings {
             "Number of sequencer nodes: 1, 3 or 5. Leases are granted while a majority is running."
                     + " Not needed with sequencer.members.");
 
-    /** Where the nodes of a deployed sequencer listen. */
     public static final Setting<List<String>> SEQUENCER_MEMBERS = new Setting<>(
             "sequencer.members",
             "",
@@ -304,14 +269,12 @@ public final class Settings {
                     + " Each node uses five consecutive UDP ports, starting at its port. Required with --node."
                     + " Empty: free ports on localhost.");
 
-    /** Sessions of a node. */
     public static final Setting<Integer> SEQUENCER_SESSIONS_MAX = new Setting<>(
             "sequencer.sessions.max",
             Integer.toString(Admission.SESSIONS_MAX_DEFAULT),
             Readers.integer(1, Admission.SESSIONS_MAX_LIMIT),
             "Maximum number of open client sessions at the sequencer, 1 to " + Admission.SESSIONS_MAX_LIMIT + ".");
 
-    /** Who may log in. */
     public static final Setting<Optional<Path>> SEQUENCER_CREDENTIALS_FILE = new Setting<>(
             "sequencer.credentials.file",
             "",
@@ -319,7 +282,6 @@ public final class Settings {
             "Credentials file with the principals that may log in to the sequencer (see fencegate"
                     + " credentials). Must be the same on every node. Empty: no authentication.");
 
-    /** Who begins with every right. */
     public static final Setting<Optional<String>> SEQUENCER_OPERATOR = new Setting<>(
             "sequencer.operator",
             "",
@@ -328,7 +290,6 @@ public final class Settings {
                     + " access). Must be in sequencer.credentials.file and the same on every node. Empty:"
                     + " every client has all rights until the first rule is added.");
 
-    /** How much log there may be behind the newest snapshot. */
     public static final Setting<Long> SEQUENCER_SNAPSHOT_LENGTH = new Setting<>(
             "sequencer.snapshot.length",
             "64m",
@@ -336,7 +297,6 @@ public final class Settings {
             "Growth of the Raft log, 64k to 1t, after which the leader takes the next snapshot."
                     + " A node keeps about three times this much log.");
 
-    /** Cores of a node. */
     public static final Setting<List<Integer>> SEQUENCER_CORES = new Setting<>(
             "sequencer.cores",
             "",
@@ -345,7 +305,6 @@ public final class Settings {
                     + String.join(", ", NodeThread.LABELS)
                     + ". Unlisted threads are not pinned. Nodes in one process share these cores.");
 
-    /** What a node's threads do without work. */
     public static final Setting<IdleMode> SEQUENCER_IDLE = new Setting<>(
             "sequencer.idle",
             "wake",
@@ -354,7 +313,6 @@ public final class Settings {
                     + " poll, sleeping up to 1 ms. sleep: poll every 1 ms. yield: poll, yielding the core. spin:"
                     + " busy-spin; needs four cores in sequencer.cores and one node per process.");
 
-    /** What a grant survives where all nodes share a process. */
     public static final Setting<Durability> SEQUENCER_DURABILITY = new Setting<>(
             "sequencer.durability",
             "process",
@@ -363,21 +321,18 @@ public final class Settings {
                     + " a crash (kill -9), but not power loss. disk: power loss too."
                     + " A node started with --node always syncs to disk.");
 
-    /** Format of a server's log. */
     public static final Setting<LogFormat> LOG_FORMAT = new Setting<>(
             "log.format",
             "text",
             Readers.choice(LogFormat.class),
             "Format of a server's log on standard error: text, or json with one object for each line.");
 
-    /** Media driver of a client. */
     public static final Setting<Optional<Path>> CLIENT_AERON_DIRECTORY = new Setting<>(
             "client.aeron.directory",
             "",
             Readers.optional(Readers.path()),
             "Directory of the media driver that a client uses. Empty:" + " the client starts an embedded driver.");
 
-    /** The sequencer, as a client sees it. */
     public static final Setting<String> CLIENT_SEQUENCER_ENDPOINTS = new Setting<>(
             "client.sequencer.endpoints",
             "",
@@ -385,7 +340,6 @@ public final class Settings {
             "Sequencer nodes that a client connects to, as 0=host:port,1=host:port,2=host:port. Empty:"
                     + " no sequencer.");
 
-    /** Where the sequencer answers. */
     public static final Setting<String> CLIENT_SEQUENCER_EGRESS = new Setting<>(
             "client.sequencer.egress",
             "aeron:udp?endpoint=localhost:0",
@@ -394,7 +348,6 @@ public final class Settings {
                     + " It must be an address of the client's host that the nodes can reach;"
                     + " port 0 picks a free port.");
 
-    /** The gateway, as a client sees it. */
     public static final Setting<String> CLIENT_GATEWAY_CHANNEL = new Setting<>(
             "client.gateway.channel",
             "",
@@ -404,7 +357,6 @@ public final class Settings {
                     + " For a replicated gateway, the UDP channels of all members, separated by commas."
                     + " For partitions, the gateways of all of them in order, separated by semicolons. Empty: no gateway.");
 
-    /** As whom a client logs in. */
     public static final Setting<Optional<Path>> CLIENT_CREDENTIALS_FILE = new Setting<>(
             "client.credentials.file",
             "",
@@ -412,21 +364,18 @@ public final class Settings {
             "File with the name and secret that a client uses to log in to the sequencer and the"
                     + " gateway. Empty: no login.");
 
-    /** The name under which operators see a client. */
     public static final Setting<String> CLIENT_LABEL = new Setting<>(
             "client.label",
             "",
             Readers.label(),
             "Name of the holder in leases, watch, denials and audit, at most 128 bytes. Empty: host:pid.");
 
-    /** Patience of a client. */
     public static final Setting<Long> CLIENT_TIMEOUT = new Setting<>(
             "client.timeout",
             "10s",
             Readers.durationMs(100, DAY_MS),
             "How long a command waits for a response, 100ms to 24h. acquire and lock add their --wait.");
 
-    /** How a client waits. */
     public static final Setting<ClientIdle> CLIENT_IDLE = new Setting<>(
             "client.idle",
             "backoff",
@@ -434,7 +383,6 @@ public final class Settings {
             "Idle strategy of a command that waits for a response. backoff: spin briefly, then sleep."
                     + " sleep: poll every 1 ms. yield: poll, yielding the core. spin: busy-spin.");
 
-    /** The Unix group whose members may be clients of the media driver. */
     public static final Setting<Optional<String>> DRIVER_GROUP = new Setting<>(
             "driver.group",
             "",
@@ -442,7 +390,6 @@ public final class Settings {
             "Unix group, by name or number, whose members may use the media driver. Empty:"
                     + " the umask decides group access.");
 
-    /** Whether clients refuse a server that does not sign their login. */
     public static final Setting<Boolean> CLIENT_SIGNATURE_REQUIRED = new Setting<>(
             "client.signature.required",
             "false",
@@ -452,12 +399,7 @@ public final class Settings {
 
     private Settings() {}
 
-    /**
-     * Whether a configuration asks for a replicated gateway.
-     *
-     * @param configuration to look at
-     * @return true with {@code journal.durability=replicated}, or more than one of {@code gateway.nodes}
-     */
+    /** Returns whether {@code journal.durability} is {@code replicated}, or {@code gateway.nodes} is above 1. */
     public static boolean isReplicated(final Configuration configuration) {
         return REPLICATED.equalsIgnoreCase(configuration.text(JOURNAL_DURABILITY))
                 || configuration.get(GATEWAY_NODES).orElse(Majority.ONE) != Majority.ONE;
@@ -473,22 +415,14 @@ public final class Settings {
         }
     }
 
-    /**
-     * Every setting, Aeron's own included.
-     *
-     * @return in the order in which {@code --print-config} shows them
-     */
+    /** Returns every setting, including Aeron's, in the order of {@code --print-config}. */
     public static List<Setting<?>> all() {
         final List<Setting<?>> settings = new ArrayList<>(own());
         settings.addAll(AeronSettings.all());
         return settings;
     }
 
-    /**
-     * The settings of Fencegate itself.
-     *
-     * @return in the order in which {@code --print-config} shows them
-     */
+    /** Returns Fencegate's own settings, in the order of {@code --print-config}. */
     public static List<Setting<?>> own() {
         return List.of(
                 THREADS_MODE,
@@ -544,11 +478,9 @@ public final class Settings {
     }
 
     /**
-     * What a profile says.
+     * Returns the settings of a tuning profile.
      *
-     * @param name of the profile
-     * @return its settings
-     * @throws ConfigurationException if there is none of that name
+     * @throws ConfigurationException if there is no such profile
      */
     public static Source profile(final String name) {
         try {

@@ -13,33 +13,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Where settings were given: an origin that people recognise, and what it says.
- *
- * <p>Immutable; any thread.
+ * The settings from one origin, such as a file or the command line. Immutable.
  *
  * @param origin as {@code --print-config} shows it
- * @param values text by name of the setting
+ * @param values the text of each setting, by name
  */
 public record Source(String origin, Map<String, String> values) {
     /** System properties with this prefix are settings. */
     public static final String PROPERTY_PREFIX = "fencegate.";
 
-    /** What the launcher tells about itself. */
+    /** System properties that the launcher sets, and that are not settings. */
     private static final Set<String> LAUNCHER_PROPERTIES = Set.of("home", "profile");
 
     private static final int LENGTH_MAX = 16 << 20;
 
-    /** Freezes the values. */
     public Source {
         values = Map.copyOf(values);
     }
 
     /**
-     * A properties file.
+     * Reads a properties file in UTF-8, Latin-1, or UTF-16 with a byte order mark.
      *
-     * @param file in UTF-8, Latin-1, or UTF-16 with a byte order mark
-     * @return what it says
-     * @throws ConfigurationException if it cannot be read
+     * @throws ConfigurationException if it cannot be read, or repeats a name
      */
     public static Source file(final Path file) {
         final FileProperties properties = new FileProperties();
@@ -66,12 +61,9 @@ public record Source(String origin, Map<String, String> values) {
     }
 
     /**
-     * Settings as {@code NAME=VALUE}.
+     * Parses settings of the form {@code NAME=VALUE}.
      *
-     * @param origin who says so
-     * @param texts one for each setting
-     * @return what they say
-     * @throws ConfigurationException if one is no setting, or two are of one name
+     * @throws ConfigurationException if one is malformed, or a name is repeated
      */
     public static Source texts(final String origin, final List<String> texts) {
         final Map<String, String> values = new LinkedHashMap<>();
@@ -88,12 +80,7 @@ public record Source(String origin, Map<String, String> values) {
         return new Source(origin, values);
     }
 
-    /**
-     * The system properties {@code fencegate.NAME}, and Aeron's own.
-     *
-     * @param properties of this JVM
-     * @return what they say, without the prefix
-     */
+    /** Collects the system properties {@code fencegate.NAME}, without the prefix, and Aeron's own. */
     public static Source systemProperties(final Properties properties) {
         final Map<String, String> values = new LinkedHashMap<>();
         for (final String property : properties.stringPropertyNames()) {

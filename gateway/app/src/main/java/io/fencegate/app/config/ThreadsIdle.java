@@ -6,15 +6,15 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** What a thread does when there is no work. */
+/** The values of {@code threads.idle}: the idle strategy of the gateway's event loop. */
 public enum ThreadsIdle {
-    /** Spins shortly, yields, then sleeps up to a millisecond. */
+    /** Spins briefly, yields, then sleeps for up to a millisecond. */
     BACKOFF(BackoffIdleStrategy::new),
-    /** Lets other threads run, and never sleeps. */
+    /** Yields the core, and never sleeps. */
     YIELD(YieldingIdleStrategy::new),
-    /** Never gives the core away. */
+    /** Busy-spins. */
     SPIN(BusySpinIdleStrategy::new),
-    /** Spins briefly, then sleeps until it is woken; backs off where nobody can wake it. */
+    /** Spins briefly, then sleeps until it is woken. Falls back to backoff if wake-ups are unavailable. */
     WAKE(BackoffIdleStrategy::new);
 
     private final Supplier<IdleStrategy> supplier;
@@ -23,11 +23,7 @@ public enum ThreadsIdle {
         this.supplier = supplier;
     }
 
-    /**
-     * Makes a strategy: every thread needs its own.
-     *
-     * @return a new one
-     */
+    /** Creates a strategy. Each thread needs its own. */
     public IdleStrategy newStrategy() {
         return supplier.get();
     }

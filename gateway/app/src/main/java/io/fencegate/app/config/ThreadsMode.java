@@ -1,11 +1,11 @@
 package io.fencegate.app.config;
 
-/** Whether the gateway's line has a core of its own. */
+/** The values of {@code threads.mode}: whether the gateway's event loop has its own core. */
 public enum ThreadsMode {
-    /** It shares its core with others, and wakes the agents that it gives work to. */
+    /** The event loop shares its core, and wakes the agents that it gives work to. */
     SHARED,
-    /** It has one, and may be pinned to it. */
+    /** The event loop has its own core, and may be pinned to it. */
     DEDICATED,
-    /** It has one, and every other thread of the process is kept off it. */
+    /** The event loop has its own core, and every other thread of the process is kept off it. */
     PINNED
 }

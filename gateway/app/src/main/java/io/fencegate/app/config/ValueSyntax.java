@@ -55,10 +55,8 @@ public final class ValueSyntax {
     }
 
     /**
-     * Reads a path: removes quotes around it, and expands a leading {@code ~}.
+     * Parses a path, which may be relative: removes quotes around it, and expands a leading {@code ~}.
      *
-     * @param written as the user gave it
-     * @return the path, which may be relative
      * @throws IllegalArgumentException for an unmatched quote, {@code ~user} or a variable
      */
     public static Path path(final String written) {
@@ -87,11 +85,8 @@ public final class ValueSyntax {
     }
 
     /**
-     * Whether a value looks like a quoted, commented or home-relative path, and is used as it is because it exists.
-     *
-     * @param name of a setting
-     * @param value its text
-     * @return true if the user should be warned
+     * Returns whether a value looks like a quoted, commented or home-relative path, but is taken literally because it
+     * exists. The user should then be warned.
      */
     public static boolean isLiteralPath(final String name, final String value) {
         return isPath(name)
@@ -101,12 +96,7 @@ public final class ValueSyntax {
                 && exists(value);
     }
 
-    /**
-     * Formats a value for a properties file.
-     *
-     * @param value of a setting
-     * @return text that loads as the same value
-     */
+    /** Formats a value for a properties file, so that it loads unchanged. */
     public static String format(final String value) {
         final String escaped = value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
         if (!startsWithQuote(value) && !POSSIBLE_COMMENT.matcher(value).find() && value.equals(trim(value))) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jitter}: measures how undisturbed a core is. */
+/** {@code fencegate jitter}: measures how often and how long a thread on one core is interrupted. */
 @Command(
         name = "jitter",
         description = {
@@ -66,7 +66,6 @@ public final class JitterCommand implements Callable<Integer> {
             description = "How long to measure, 10ms to 24h (default: ${DEFAULT-VALUE}).")
     private String duration;
 
-    /** Creates the command. @param terminal for its output */
     public JitterCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -44,11 +44,10 @@ public final class Pinning {
     }
 
     /**
-     * Plans, and changes nothing yet.
+     * Plans the layout without applying it.
      *
-     * @param configuration of the process
-     * @return empty in the other modes
-     * @throws ConfigurationException if this host has no cores for the configuration
+     * @return empty unless {@code threads.mode=pinned}
+     * @throws ConfigurationException if this host lacks the cores for the configuration
      */
     public static Optional<Pinning> of(final Configuration configuration) {
         return configuration.get(Settings.THREADS_MODE) == ThreadsMode.PINNED
@@ -56,7 +55,7 @@ public final class Pinning {
                 : Optional.empty();
     }
 
-    /** The layout for this host, around the core that {@code threads.cores} names first, if it names any. */
+    /** Plans the layout for this host. The event loop gets the first of {@code threads.cores}, if that is set. */
     static CorePlan plan(final Configuration configuration) {
         final Optional<Integer> core = chosenCore(configuration);
         try {
@@ -77,9 +76,9 @@ public final class Pinning {
     }
 
     /**
-     * Moves the threads, once all parts are launched, and reads their affinities back from the kernel.
+     * Moves the threads and reads their affinities back from the kernel. Call it after all components are launched.
      *
-     * @return the verified affinities, for the operator
+     * @return the verified affinities, as a message for the operator
      * @throws CommandException USAGE if a thread cannot be moved
      */
     public String apply() {
@@ -89,9 +88,8 @@ public final class Pinning {
     /**
      * Plans for a driver or a sequencer, which stays off the core that a pinned gateway with the same settings takes.
      *
-     * @param configuration of the process
-     * @return empty in the other modes, and where this process has no choice of cores
-     * @throws ConfigurationException if the settings for cores contradict each other
+     * @return empty unless {@code threads.mode=pinned} and this process has a choice of cores
+     * @throws ConfigurationException if the settings for cores conflict
      */
     public static Optional<Pinning> besideGateway(final Configuration configuration) {
         if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
@@ -107,7 +105,7 @@ public final class Pinning {
         return Optional.of(new Pinning(configuration, plan));
     }
 
-    /** As {@link #apply()}, in a process without an event loop. @return the verified affinities */
+    /** Like {@link #apply()}, for a process without an event loop. */
     public String keepOffEventLoopCore() {
         return apply(false);
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code plan}: proposes a core layout. */
+/** {@code fencegate plan}: proposes a core layout. */
 @Command(
         name = "plan",
         description = {
@@ -44,7 +44,6 @@ public final class PlanCommand implements Callable<Integer> {
     @Mixin
     private ConfigurationOptions options;
 
-    /** Creates the command. @param terminal for its output */
     public PlanCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -19,7 +19,7 @@ import jnr.ffi.Platform;
 public final class ProcessThreads {
     private static final Path TASKS = Path.of("/proc/self/task");
 
-    /** The C library's function; public for the library that binds it. */
+    /** The C library's function. It is public so that JNR can bind it. */
     public interface Libc {
         /** See {@code man 2 sched_setaffinity}. */
         int sched_setaffinity(int threadId, long maskLength, long[] mask);
@@ -28,9 +28,9 @@ public final class ProcessThreads {
     /**
      * One thread.
      *
-     * @param id the kernel's
-     * @param name the first 15 characters
-     * @param cpus on which it may run
+     * @param id the kernel's thread id
+     * @param name the first 15 characters of its name
+     * @param cpus the cores on which it may run
      */
     public record Task(int id, String name, Set<Integer> cpus) {}
 
@@ -38,7 +38,7 @@ public final class ProcessThreads {
             LibraryLoader.create(Libc.class).load(Platform.getNativePlatform().getStandardCLibraryName());
     private final LinuxHost host = new LinuxHost();
 
-    /** {@return the threads, without any that ends meanwhile} */
+    /** Lists the threads, skipping any that exit meanwhile. */
     public List<Task> list() {
         try (Stream<Path> tasks = Files.list(TASKS)) {
             return tasks.flatMap(task -> read(task).stream()).toList();
@@ -52,7 +52,6 @@ public final class ProcessThreads {
      * Sets a thread's affinity.
      *
      * @param threadId 0 for the calling thread
-     * @param cpus on which it may run
      * @return false if the kernel refuses
      */
     public boolean tryMove(final int threadId, final Set<Integer> cpus) {

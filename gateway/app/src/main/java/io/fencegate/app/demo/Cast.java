@@ -10,10 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What both stories have in common: a sequencer, a media driver, two clients, and how the first one is paused past the
- * end of its lease while the second one takes over.
+ * The steps that all demo scenarios share: client A is paused until its lease expires, and client B takes over.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class Cast {
     static final String RESOURCE = "orders";
@@ -41,7 +40,7 @@ final class Cast {
         this.driver = driver;
     }
 
-    /** Starts both clients. */
+    /** Starts both clients. {@code storage} is the gateway's channel, or the port of a {@link NaiveStorage}. */
     void enter(final String storage) {
         final String aeronDirectory = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
         final String endpoints = sequencer.endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
@@ -55,7 +54,7 @@ final class Cast {
                         + clientB.ready().text("clientId"));
     }
 
-    /** A takes the lease and writes; then it is stopped in the middle of what it does. */
+    /** Client A acquires the lease, writes, and is paused before its next write. */
     void firstHolder() {
         final Facts granted = clientA.demand(acquire(TTL_A_MS, 0), "granted");
         tokenA = granted.number("token");
@@ -69,11 +68,11 @@ final class Cast {
         }
         clientA.process().suspend();
         timeline.tell("client A", "is paused (SIGSTOP), as in a long garbage collection; its lease expires");
-        // What it was about to do when it was stopped: it has looked at its lease, and found it good.
+        // A performs this write when it resumes, as if it had checked its lease just before the pause.
         clientA.tell(Facts.of("write").with("text", "line 4 by A, written too late"));
     }
 
-    /** B waits for the lease, gets it when A's has run out, and writes. */
+    /** Client B waits until A's lease expires, acquires it, and writes. */
     void secondHolder() {
         timeline.tell("client B", "requests the lease and waits in the queue");
         final Facts granted = clientB.demand(acquire(TTL_B_MS, WAIT_B_MS), "granted");
@@ -86,20 +85,20 @@ final class Cast {
         }
     }
 
-    /** A goes on where it was stopped, and writes. */
+    /** Resumes client A, and returns the response to its late write. */
     Facts firstHolderWakes() {
         clientA.process().resume();
         timeline.tell("client A", "resumes (SIGCONT), unaware of the pause, and writes");
         return clientA.await();
     }
 
-    /** A tries to open the resource with its old token. */
+    /** Makes client A open the resource with its old token, and returns the response. */
     Facts firstHolderOpensAgain() {
         clientA.tell(Facts.of("open"));
         return clientA.await();
     }
 
-    /** B writes one more line. */
+    /** Makes a client write one line, which must be accepted, and returns the receipt. */
     Facts write(final Actor client, final String text) {
         final Facts written = client.demand(Facts.of("write").with("text", text), "accepted");
         acknowledged.add(text);
@@ -119,12 +118,12 @@ final class Cast {
         return tokenB;
     }
 
-    /** Receipt of the last line that B wrote. */
+    /** Returns the receipt of the last line that B wrote when it took over. */
     Facts lastOfB() {
         return lastOfB;
     }
 
-    /** Every line that was acknowledged, in order. */
+    /** Returns every acknowledged line, in order. */
     List<String> acknowledged() {
         return acknowledged;
     }

@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client of the story, in a process of its own: takes a lease, and writes to a storage while it believes that it
- * holds it. Told what to do by lines on standard input; the same program in both stories.
+ * A client process of the demo, the same in every scenario. It acquires a lease and writes to a storage, as requested
+ * by lines on standard input.
  *
- * <p>The main thread calls; another one only reads standard input.
+ * <p>The main thread uses the client; another thread only reads standard input.
  */
 public final class DemoClient {
     private static final long POLL_MS = 100;
@@ -32,12 +32,11 @@ public final class DemoClient {
     }
 
     /**
-     * Serves the story until standard input ends.
+     * Serves requests until standard input ends.
      *
-     * @param args the media driver's directory, the sequencer's endpoints, and either the gateway's channel or the
-     *     port of a naive storage; then optionally a label
-     * @throws IOException if the storage is not there
-     * @throws InterruptedException if the process is to end
+     * @param args the media driver's directory, the sequencer's endpoints, and either the gateway's channel or the port
+     *     of a {@link NaiveStorage}; then optionally a label
+     * @throws IOException if the storage is unreachable
      */
     public static void main(final String[] args) throws IOException, InterruptedException {
         final boolean isFenced = args[2].startsWith("aeron:");

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code demo}: plays the story of the paused client with real processes. */
+/** {@code fencegate demo}: runs the paused-client scenario with real processes. */
 @Command(
         name = "demo",
         description = {
@@ -60,11 +60,6 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Profile of the demo's servers: laptop (default), pinned or server.")
     private String profile;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public DemoCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -5,26 +5,24 @@ import io.fencegate.core.grant.Grant;
 import java.io.IOException;
 
 /**
- * What a client of the story writes to, once behind a gateway and once not.
+ * The storage that a demo client writes to, with or without fencing.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 interface DemoStorage extends AutoCloseable {
     /**
-     * Makes ready to write under a grant.
+     * Prepares to write under a grant.
      *
-     * @param grant of the lease
-     * @return what was found
-     * @throws IOException if the storage is not there
+     * @return an {@code opened} or {@code refused} message
+     * @throws IOException if the storage is unreachable
      */
     Facts open(Grant grant) throws IOException;
 
     /**
      * Writes one line.
      *
-     * @param text of the line
-     * @return what became of it
-     * @throws IOException if the storage is not there
+     * @return an {@code accepted} or {@code refused} message
+     * @throws IOException if the storage is unreachable
      */
     Facts write(String text) throws IOException;
 

@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.CloseHelper;
 
 /**
- * The storage behind a gateway: every write carries its token, and the gateway checks it.
+ * Writes through a gateway, which checks the token of every write.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class FencedStorage implements DemoStorage {
     private final FencegateClient client;

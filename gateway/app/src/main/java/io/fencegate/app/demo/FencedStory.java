@@ -15,9 +15,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The story with a gateway: the late write is refused, and what was acknowledged survives the gateway's death.
+ * The demo with a gateway: the late write is refused, and acknowledged writes survive a crash of the gateway.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class FencedStory {
     private final Stage stage;

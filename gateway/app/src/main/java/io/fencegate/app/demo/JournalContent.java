@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a demo's journal holds.
+ * The accepted and refused writes in a demo's journal.
  *
  * @param accepted the payloads of the accepted writes
  * @param refused each refusal as verdict, token and fence token

@@ -15,18 +15,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A storage as most are: it writes what it is told, where it is told, for whoever asks. It knows no tokens, so it cannot
- * know that a lease has ended. Only the demo uses it, to show what fencing prevents.
- *
+ * A file server without fencing, which the demo uses to show what fencing prevents. It writes any client's bytes at the
+ * requested offset, and cannot detect that a lease has ended.
  * <pre>
- *   request:  offset (8 bytes; END: behind the last byte), length (4 bytes), bytes
- *   answer:   offset behind the bytes (8 bytes)
+ *   request:  offset (8 bytes; END appends), length (4 bytes), bytes
+ *   response: offset after the written bytes (8 bytes)
  * </pre>
  *
- * <p>One thread per client.
+ * <p>Runs one thread per client.
  */
 public final class NaiveStorage {
-    /** As offset: behind the last byte of the file. */
+    /** The offset that means the end of the file. */
     static final long END = -1;
 
     private static final int LENGTH_MAX = 1 << 16;
@@ -36,8 +35,7 @@ public final class NaiveStorage {
     /**
      * Serves one file until standard input ends.
      *
-     * @param args the file
-     * @throws IOException if it cannot be served
+     * @param args the file's path
      */
     public static void main(final String[] args) throws IOException {
         try (FileChannel file = FileChannel.open(
@@ -51,7 +49,7 @@ public final class NaiveStorage {
             listener.start();
             System.out.println(Facts.of("ready").with("port", server.getLocalPort()));
             while (System.in.read() >= 0) {
-                // Nothing is asked on standard input: it only ends.
+                // Only the end of the input matters.
                 continue;
             }
         }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells the story as it happens, step by step, and keeps account of what had to hold.
+ * Prints the demo's steps as they happen, and records the results of its checks.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class Timeline {
     private final Terminal terminal;
@@ -23,7 +23,7 @@ final class Timeline {
         this.json = json;
     }
 
-    /** Says what will be told. */
+    /** Prints the scenario's title, except with {@code --json}. */
     void title(final String text) {
         if (!json) {
             terminal.print(text);
@@ -31,7 +31,7 @@ final class Timeline {
         }
     }
 
-    /** Tells a step. */
+    /** Prints a step with the time since the start. */
     void tell(final String who, final String what) {
         final long atMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);
         terminal.print(
@@ -44,7 +44,7 @@ final class Timeline {
                         : String.format("[%6.2f s]  %-9s  %s", atMs / 1000.0, who, what));
     }
 
-    /** Notes whether something held that had to. */
+    /** Records and prints whether a property held. */
     void check(final String property, final boolean held) {
         checks++;
         if (!held) {
@@ -59,7 +59,7 @@ final class Timeline {
                         : "  " + (held ? "held    " : "BROKEN  ") + property);
     }
 
-    /** Shows lines as they stand. */
+    /** Prints lines verbatim. */
     void show(final List<String> lines) {
         for (final String line : lines) {
             terminal.print(json ? new JsonObject().put("line", line).toString() : "    | " + line);
@@ -72,7 +72,7 @@ final class Timeline {
         }
     }
 
-    /** Whether everything held, and at least something was checked. */
+    /** Returns whether at least one property was checked, and all held. */
     boolean allHeld() {
         return checks > 0 && broken.isEmpty();
     }

@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.CloseHelper;
 
 /**
- * The storage without a gateway: a file server that writes where it is told. The client goes on behind what it wrote
- * last, as every program does that has a file open.
+ * The client of a {@link NaiveStorage}. Like any program with an open file, it continues at the offset after its own
+ * last write.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class UnfencedStorage implements DemoStorage {
-    /** Length of a line, its line feed included: lines of equal length show best what was overwritten. */
+    /** The length of each line, including its line feed. Equal lengths make an overwritten line easy to see. */
     static final int LINE_LENGTH = 48;
 
     private final Socket socket;

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The story with a naive storage: the lease is granted rightly, and the file is corrupt all the same.
+ * The demo without fencing: the leases are granted correctly, and the file is still corrupted.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class UnfencedStory {
     private final Stage stage;

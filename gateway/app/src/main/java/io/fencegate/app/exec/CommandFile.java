@@ -18,9 +18,9 @@ final class CommandFile {
     /**
      * Checks that a program can be run.
      *
-     * @param name a path, or a name that is looked for in {@code PATH}
-     * @param searchPath value of {@code PATH}
-     * @param consequence what a failure prevents, for its message
+     * @param name a path, or a name to look up in {@code PATH}
+     * @param searchPath the value of {@code PATH}
+     * @param consequence what a failure prevents, for the error message
      * @throws CommandException COMMAND_NOT_FOUND or COMMAND_NOT_EXECUTABLE
      */
     static void check(final NativeString name, final NativeString searchPath, final String consequence) {

@@ -23,12 +23,7 @@ public final class Invocation {
 
     private Invocation() {}
 
-    /**
-     * Checks whether the JVM could not decode an argument.
-     *
-     * @param word one of this process's arguments
-     * @return true if it stands for other bytes than those that were given
-     */
+    /** Returns whether the JVM replaced undecodable bytes in one of this process's arguments. */
     public static boolean hasReplacedBytes(final String word) {
         return word.indexOf(REPLACEMENT_CHARACTER) >= 0
                 && !arguments(List.of(word)).get(0).equals(NativeString.of(word));

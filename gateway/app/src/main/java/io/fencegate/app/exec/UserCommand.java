@@ -46,29 +46,19 @@ public final class UserCommand {
      * Takes a command from this process's command line.
      *
      * @param words the program and its arguments, as parsed; not empty
-     * @return the command
      */
     public static UserCommand of(final List<String> words) {
         return new UserCommand(Invocation.arguments(words), Invocation.environment());
     }
 
-    /**
-     * Reads a command that another process has encoded.
-     *
-     * @param encoded the result of {@link #encode}
-     * @return the command
-     */
+    /** Decodes the result of another process's {@link #encode}. */
     public static UserCommand decode(final byte[] encoded) {
         final List<NativeString> strings = NativeString.split(encoded);
         final int argumentsEnd = 1 + Integer.parseInt(strings.get(0).latin1());
         return new UserCommand(strings.subList(1, argumentsEnd), strings.subList(argumentsEnd, strings.size()));
     }
 
-    /**
-     * Encodes the command for another process.
-     *
-     * @return the arguments and the environment, which may hold secrets
-     */
+    /** Encodes the arguments and the environment for another process. The result may contain secrets. */
     public byte[] encode() {
         final List<NativeString> strings = new ArrayList<>();
         strings.add(NativeString.of(Integer.toString(arguments.size())));
@@ -77,13 +67,7 @@ public final class UserCommand {
         return NativeString.join(strings);
     }
 
-    /**
-     * Adds or replaces an environment variable.
-     *
-     * @param name in ASCII
-     * @param value its value
-     * @return a copy with that variable
-     */
+    /** Returns a copy with an environment variable added or replaced. The name must be ASCII. */
     public UserCommand with(final String name, final String value) {
         final String prefix = name + "=";
         final List<NativeString> changed = new ArrayList<>(environment);
@@ -108,23 +92,17 @@ public final class UserCommand {
         CommandFile.check(arguments.get(0), new NativeString(searchPath), consequence);
     }
 
-    /**
-     * Starts the program with this process's standard streams.
-     *
-     * @return the process
-     * @throws IOException if it cannot be started
-     */
+    /** Starts the program with this process's standard streams. */
     public Process start() throws IOException {
         return isText() ? builder().start() : startFromBytes(new int[] {0, 1, 2}, false);
     }
 
     /**
-     * Starts the program with this process's standard input and error, and pipes its output through {@code cat}. The JDK
-     * closes a process's pipe when that process exits, which would truncate what the program's children still write.
-     * {@code cat} exits only after the last of them.
+     * Starts the program with this process's standard input and error, and pipes its output through {@code cat}. The
+     * JDK closes a process's pipe when that process exits, which would truncate what the program's children still
+     * write. {@code cat} exits only after the last of them.
      *
-     * @return both processes
-     * @throws IOException if either cannot be started
+     * @throws IOException if either process cannot be started
      */
     public Pipeline startWithPipedOutput() throws IOException {
         if (isText()) {
@@ -162,8 +140,9 @@ public final class UserCommand {
     }
 
     /**
-     * The JDK has no public way to pass bytes, so this calls the constructor that {@link ProcessBuilder} ends in. That stores
-     * this process's end of each new pipe in {@code standardStreams}, and leaves the output's alone if it is passed on.
+     * The JDK has no public way to pass bytes, so this calls the constructor that {@link ProcessBuilder} uses. It
+     * stores this process's end of each new pipe in {@code standardStreams}. With {@code isOutputPassedOn}, it leaves
+     * the output's descriptor open for the next process.
      */
     private Process startFromBytes(final int[] standardStreams, final boolean isOutputPassedOn) throws IOException {
         try {

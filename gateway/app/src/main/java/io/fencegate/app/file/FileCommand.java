@@ -22,7 +22,6 @@ public final class FileCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    /** Creates the command. */
     public FileCommand() {}
 
     @Override

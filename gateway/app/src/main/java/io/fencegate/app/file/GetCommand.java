@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code fencegate file get}. The command's thread. */
+/** {@code fencegate file get}: prints a version of a fenced file. */
 @Command(
         name = "get",
         description = {
@@ -48,11 +48,6 @@ public final class GetCommand extends StoreCommand {
             description = "Show this help.")
     private boolean help;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public GetCommand(final Terminal terminal) {
         super(terminal);
     }

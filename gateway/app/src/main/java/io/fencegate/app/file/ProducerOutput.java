@@ -10,7 +10,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A program's standard output, which throws instead of ending if the program fails. The command's thread. */
+/** A program's standard output, which throws instead of ending if the program fails. Not thread-safe. */
 final class ProducerOutput extends FilterInputStream {
     private final Pipeline pipeline;
 

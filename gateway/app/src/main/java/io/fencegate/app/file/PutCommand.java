@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code fencegate file put}. The command's thread. */
+/** {@code fencegate file put}: publishes a new version of a fenced file. */
 @Command(
         name = "put",
         customSynopsis = "fencegate file put DIR NAME [OPTIONS] [-- CMD [ARGS...]]",
@@ -69,11 +69,6 @@ public final class PutCommand extends StoreCommand {
 
     private int commandExitCode;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its input and output
-     */
     public PutCommand(final Terminal terminal) {
         super(terminal);
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A command on one resource of a file store. The command's thread. */
+/** The base of commands on one resource of a file store. Runs on the main thread. */
 abstract class StoreCommand implements Callable<Integer> {
     private final Terminal terminal;
 

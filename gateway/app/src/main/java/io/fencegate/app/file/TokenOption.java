@@ -11,7 +11,7 @@ import io.fencegate.core.grant.TicketException;
 import java.util.OptionalLong;
 import picocli.CommandLine.Option;
 
-/** The fencing token of a file store command. The command's thread. */
+/** The {@code --token} option of the file store's commands. */
 final class TokenOption {
     @Option(
             names = "--token",
@@ -19,7 +19,7 @@ final class TokenOption {
             description = "The fencing token. Default: that of $FENCEGATE_TICKET, if the ticket is for NAME.")
     private String token;
 
-    /** Returns nothing if the user has no token for this resource. */
+    /** Returns the token from the option or the environment's ticket, or empty if there is none for the resource. */
     OptionalLong find(final Terminal terminal, final String resource) {
         if (token != null) {
             return OptionalLong.of(Shapes.parseNumber("--token", token));

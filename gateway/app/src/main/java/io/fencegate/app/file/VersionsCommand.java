@@ -11,7 +11,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code fencegate file versions}. The command's thread. */
+/** {@code fencegate file versions}: lists the kept versions of a fenced file. */
 @Command(
         name = "versions",
         description = {
@@ -30,11 +30,6 @@ public final class VersionsCommand extends StoreCommand {
     @Mixin
     private OutputOptions output;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public VersionsCommand(final Terminal terminal) {
         super(terminal);
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code journal checkpoint DIR}: lets the next start replay only what comes after. */
+/** {@code fencegate journal checkpoint}: writes a checkpoint, so that the next start replays only later records. */
 @Command(
         name = "checkpoint",
         description = {
@@ -47,11 +47,6 @@ public final class CheckpointCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "Journal directory, or the data directory that contains it.")
     private Path directory;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public CheckpointCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code journal digest DIR}: a hash for comparing the members' journals. */
+/** {@code fencegate journal digest}: prints a hash for comparing the members' journals. */
 @Command(
         name = "digest",
         description = {
@@ -51,11 +51,6 @@ public final class DigestCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "POSITION", description = "Last position, inclusive. Default: the newest.")
     private long to = Long.MAX_VALUE;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public DigestCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code journal import SOURCE}: starts a replicated gateway from an existing journal. */
+/** {@code fencegate journal import}: seeds a new replicated gateway with an existing journal. */
 @Command(
         name = "import",
         description = {
@@ -71,11 +71,6 @@ public final class ImportCommand implements Callable<Integer> {
                     + " journal or a copy; use a newly issued token, or 0 if no fence can be missing.")
     private String floor;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public ImportCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -19,7 +19,7 @@ public final class JournalChoice {
 
     private JournalChoice() {}
 
-    /** Returns the journal with the most records, and says which it is if there was a choice. */
+    /** Returns the journal with the highest position, and prints its path if there are several. */
     public static Path longest(final Path directory, final Terminal terminal) {
         final List<Path> journals = GatewayDirectory.findJournals(directory);
         Path longest = journals.get(0);

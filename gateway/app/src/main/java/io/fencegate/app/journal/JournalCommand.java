@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code journal}: what is done to a journal beside its gateway. */
+/** {@code fencegate journal}: the parent of the journal maintenance commands. */
 @Command(
         name = "journal",
         description = "Checkpoint, repair, trim, hash or import a journal.",
@@ -22,7 +22,6 @@ public final class JournalCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    /** The command. */
     public JournalCommand() {}
 
     @Override

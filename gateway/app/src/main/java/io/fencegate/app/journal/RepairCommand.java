@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code journal repair DIR}: shows what keeps a gateway from starting, and cuts a tail if told to. */
+/** {@code fencegate journal repair}: reports journal damage, and truncates a damaged tail on request. */
 @Command(
         name = "repair",
         description = {
@@ -60,11 +60,6 @@ public final class RepairCommand implements Callable<Integer> {
                     "Truncate from POSITION, saving the removed records in aside/." + " The gateway must be stopped.")
     private Long cutAt;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public RepairCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code journal retain DIR}: removes old history. */
+/** {@code fencegate journal retain}: removes old segments. */
 @Command(
         name = "retain",
         description = {
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
                     + " are not removed)."
         })
 public final class RetainCommand implements Callable<Integer> {
-    /** History that is read before it is removed, in bytes: so much work is lost at most when this is ended. */
+    /** The bytes of history that one step reads and removes. An interrupted command loses at most one step. */
     private static final long STEP_LENGTH = 4L << 30;
 
     private final Terminal terminal;
@@ -65,7 +65,7 @@ public final class RetainCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Print what would be removed, and change nothing.")
     private boolean isDryRun;
 
-    /** What stays. */
+    /** The options that select what is removed; exactly one is required. */
     private static final class What {
         @Option(
                 names = "--before",
@@ -89,11 +89,6 @@ public final class RetainCommand implements Callable<Integer> {
         private String olderThan;
     }
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public RetainCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
