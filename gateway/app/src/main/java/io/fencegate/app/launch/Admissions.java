@@ -12,20 +12,18 @@ import io.fencegate.sequencer.login.Admission;
 import java.nio.file.Path;
 
 /**
- * Whom sequencer and gateway let in, as the configuration says.
+ * Loads the login settings of the sequencer and the gateway: credentials, operator and session limit.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class Admissions {
     private Admissions() {}
 
     /**
-     * Reads whom the sequencer lets in.
+     * Loads the sequencer's login settings.
      *
-     * @param configuration that may name a file of credentials, and an operator
-     * @param terminal that hears when the file changes
-     * @return the admission
-     * @throws CommandException USAGE if the file is missing or holds none, others may use it, or the operator is not in it
+     * @param terminal receives a notice when the credentials file changes
+     * @throws CommandException USAGE if the file is missing, empty or accessible to others, or lacks the operator
      */
     public static Admission ofSequencer(final Configuration configuration, final Terminal terminal) {
         final Principal operator = configuration
@@ -46,12 +44,10 @@ public final class Admissions {
     }
 
     /**
-     * Reads whom the gateway lets in.
+     * Loads the gateway's credentials.
      *
-     * @param configuration that may name a file of credentials
-     * @param terminal that hears when the file changes
-     * @return the credentials
-     * @throws CommandException USAGE if the file is missing or holds none, or others may use it
+     * @param terminal receives a notice when the credentials file changes
+     * @throws CommandException USAGE if the file is missing, empty or accessible to others
      */
     static Credentials ofGateway(final Configuration configuration, final Terminal terminal) {
         return configuration
@@ -61,11 +57,9 @@ public final class Admissions {
     }
 
     /**
-     * Reads a file of credentials.
+     * Reads a credentials file, which must have at least one principal.
      *
-     * @param file that only its owner may use
-     * @return the book, with a principal at least
-     * @throws CommandException USAGE if it is missing or holds none, or others may use it
+     * @throws CommandException USAGE if it is missing, empty or accessible to others
      */
     public static CredentialBook read(final Path file) {
         return parse(file, OwnerFile.read(file));
@@ -80,12 +74,7 @@ public final class Admissions {
         }
     }
 
-    /**
-     * Says whom the sequencer trusts.
-     *
-     * @param admission of its nodes
-     * @param terminal that is told
-     */
+    /** Prints whether the sequencer requires a login, and who its operator is. */
     public static void announce(final Admission admission, final Terminal terminal) {
         if (admission.isAnonymous()) {
             terminal.say("sequencer authentication is off: any client can connect;"

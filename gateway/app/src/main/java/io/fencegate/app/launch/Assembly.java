@@ -8,13 +8,12 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
 /**
- * Things that were launched one after the other, and are closed in reverse. What a failed launch leaves behind is closed
- * the same way.
+ * The components that a process has launched. They are closed in reverse order, also after a failed launch.
  *
- * <p>One thread.
+ * <p>Not thread-safe, except for {@link #checkParts}.
  */
 public final class Assembly implements AutoCloseable {
-    /** The end came before everything was launched. */
+    /** Thrown when shutdown is requested during start-up. */
     public static final class EndedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -28,21 +27,18 @@ public final class Assembly implements AutoCloseable {
     private final BooleanSupplier isOver;
 
     /**
-     * Nothing yet.
+     * Creates an empty set of components.
      *
-     * @param isOver whether the launch is not wanted any more
+     * @param isOver returns whether shutdown was requested
      */
     public Assembly(final BooleanSupplier isOver) {
         this.isOver = isOver;
     }
 
     /**
-     * Adds what was launched last.
+     * Adds and returns a component that was just launched. It is closed before those that were added earlier.
      *
-     * @param part to close before all that was added earlier
-     * @param <T> its type
-     * @return the part
-     * @throws EndedException if nothing more shall be launched
+     * @throws EndedException if shutdown was requested
      */
     public <T extends AutoCloseable> T add(final T part) {
         launched.push(part);
@@ -50,20 +46,20 @@ public final class Assembly implements AutoCloseable {
         return part;
     }
 
-    /** Adds a check of a launched part, which stops the process if the part cannot serve any more. */
+    /** Adds a check that halts the process if a component can no longer serve. */
     void addCheck(final Runnable check) {
         checks.add(check);
     }
 
-    /** Checks the launched parts. Call it regularly while they serve; any thread may. */
+    /** Runs the checks. Call it regularly while the components serve, from any thread. */
     public void checkParts() {
         checks.forEach(Runnable::run);
     }
 
     /**
-     * Looks for the end, and checks the launched parts, while something is awaited.
+     * Runs the checks, unless shutdown was requested. Call it while waiting during start-up.
      *
-     * @throws EndedException if nothing more shall be launched
+     * @throws EndedException if shutdown was requested
      */
     public void checkWanted() {
         if (isOver.getAsBoolean()) {

@@ -13,10 +13,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 
 /**
- * The file of credentials of a running sequencer or gateway. When it changes, the new ones count from the next login on;
- * where it cannot be used as it is, those that were read last go on to count. Both are told to the user, once each.
+ * The credentials file of a running sequencer or gateway. A change applies to later logins. If the file becomes
+ * unusable, the last valid credentials stay in effect. Each change and each failure is logged once.
  *
- * <p>Any thread: the nodes of one process share it.
+ * <p>Thread-safe, because the nodes of one process share it.
  */
 final class CredentialFile implements Credentials {
     private final String role;
@@ -31,11 +31,9 @@ final class CredentialFile implements Credentials {
     /**
      * Reads the file for the first time.
      *
-     * @param role whose credentials they are, as people say
-     * @param file that only its owner may use
-     * @param operator who must be in it, or anonymous
-     * @param terminal that hears of changes
-     * @throws CommandException USAGE if it is missing or holds none, others may use it, or the operator is not in it
+     * @param role "sequencer" or "gateway", for messages
+     * @param operator a principal that the file must contain, or anonymous
+     * @throws CommandException USAGE if the file is missing, empty or accessible to others, or lacks the operator
      */
     CredentialFile(final String role, final Path file, final Principal operator, final Terminal terminal) {
         this.role = role;
@@ -57,7 +55,7 @@ final class CredentialFile implements Credentials {
         try {
             if (now == null || !now.equals(version)) {
                 take(read());
-                version = now; // Of before it was read: a change meanwhile is found the next time.
+                version = now; // Taken before the read, so a concurrent change is found next time.
             }
             failureLast = "";
         } catch (final CommandException unusable) {
@@ -88,9 +86,9 @@ final class CredentialFile implements Credentials {
         return read;
     }
 
-    /** What differs between a file and the one that takes its place, or is written over it. */
+    /** The attributes that change when a file is replaced or overwritten. */
     private record Version(FileTime modified, long length, Object key) {
-        /** The file as it is, or null where it cannot be looked at: who reads it hears why. */
+        /** Returns the current attributes, or null if they are unavailable; reading the file then reports why. */
         static Version of(final Path file) {
             try {
                 final BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);

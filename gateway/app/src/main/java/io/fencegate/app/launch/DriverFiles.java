@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Stops a server whose media driver's files have been deleted. The driver would go on with its mappings and report nothing,
- * but no client could find it, and it could not create the buffers of a new connection.
+ * Halts a server whose media driver's files have been deleted. The driver would continue with its mappings and report
+ * nothing, but no client could find it, and it could not create the buffers of a new connection.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class DriverFiles {
     private static final String DELETED = "the media driver's shared memory was deleted";
@@ -34,17 +34,12 @@ public final class DriverFiles {
         watchOwn(aeronDirectory, () -> true, assembly);
     }
 
-    /** Watches a driver that this process may restart, which deletes its files for that time. */
+    /** Watches a driver that this process may restart. Its files are missing during the restart. */
     static void watchOwn(final Path aeronDirectory, final BooleanSupplier isRunning, final Assembly assembly) {
         assembly.addCheck(new DriverFiles(aeronDirectory, isRunning, DELETED)::check);
     }
 
-    /**
-     * Watches the driver of another process, which also deletes its files when it stops.
-     *
-     * @param aeronDirectory of a driver that this process has just connected to
-     * @param assembly that runs the check
-     */
+    /** Watches the driver of another process, which also deletes its files when it stops. Call it after connecting. */
     public static void watchShared(final Path aeronDirectory, final Assembly assembly) {
         final String cause = "the media driver stopped, or its shared memory was deleted";
         assembly.addCheck(new DriverFiles(aeronDirectory, () -> true, cause)::check);
@@ -53,7 +48,7 @@ public final class DriverFiles {
     /** An orderly close would need the driver, so the process halts, and the next start recovers. */
     private void check() {
         for (final Path file : files) {
-            // The second look rules out a restart that ended after the first.
+            // The second check rules out a restart that finished after the first.
             if (Files.notExists(file) && isRunning.getAsBoolean() && Files.notExists(file)) {
                 FailStop.stop(
                         ExitCode.LOST,

@@ -12,10 +12,10 @@ import java.nio.file.attribute.GroupPrincipal;
 import java.util.stream.Stream;
 
 /**
- * Shares a media driver's files with a Unix group. Each log gets its mode before a client hears of it, so the process
- * keeps its umask, and the journal its permissions.
+ * Shares a media driver's files with a Unix group. Each log buffer gets its mode before a client can see it, so the
+ * process keeps its umask, and the journal its permissions.
  *
- * <p>The main thread; the driver's conductor creates the logs.
+ * <p>Used by the main thread, and by the driver's conductor, which creates the log buffers.
  */
 final class DriverGroup {
     /** Setgid, so that the gateway's files get the group, and sticky, so that members cannot replace the driver's. */
@@ -36,7 +36,7 @@ final class DriverGroup {
         }
     }
 
-    /** Opens a directory of a launched driver to the group. */
+    /** Gives the group access to a directory of a launched driver. */
     void shareDirectory(final Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             for (final Path file : files.toList()) {

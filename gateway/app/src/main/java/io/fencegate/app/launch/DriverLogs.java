@@ -16,10 +16,10 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Creates the log buffers of a media driver that is shared with a group, or short of shared memory. Logs are sparse, and
- * whoever writes to one on a full file system gets SIGBUS, so those that might not fit go to another directory.
+ * Creates the log buffers of a media driver that is shared with a group, or short of shared memory. Log buffers are
+ * sparse, and writing to one on a full file system raises SIGBUS, so those that might not fit go to another directory.
  *
- * <p>The main thread and the driver's conductor.
+ * <p>Used by the main thread and the driver's conductor.
  */
 final class DriverLogs implements LogFactory {
     private final MediaDriver.Context context;
@@ -30,10 +30,10 @@ final class DriverLogs implements LogFactory {
     private LogFactory onDisk;
 
     /**
-     * Where logs go that do not fit.
+     * The location of log buffers that do not fit in shared memory.
      *
-     * @param directory of this driver alone; it is emptied at start and removed at the end
-     * @param mappedBytesMax what the driver may map in shared memory
+     * @param directory used only by this driver; it is emptied at start and removed on close
+     * @param mappedBytesMax how much the driver may map in shared memory
      */
     record Overflow(Path directory, long mappedBytesMax) {}
 
@@ -44,7 +44,7 @@ final class DriverLogs implements LogFactory {
         this.overflow = overflow;
     }
 
-    /** Hooks a driver that is not launched yet. Call {@link #onLaunched()} afterwards. */
+    /** Installs the factory in a driver that is not launched yet. Call {@link #onLaunched()} after the launch. */
     static DriverLogs install(
             final MediaDriver.Context context, final Optional<DriverGroup> group, final Optional<Overflow> overflow) {
         final DriverLogs logs = new DriverLogs(context, group, overflow);

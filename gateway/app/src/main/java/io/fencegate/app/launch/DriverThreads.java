@@ -21,9 +21,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.UnaryOperator;
 
 /**
- * Which thread of the media driver runs where. What threads there are, and how they wait, Aeron's own settings say.
+ * Pins and names the media driver's threads. Aeron's own settings decide which threads exist and how they idle.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 final class DriverThreads {
     private static final String CONDUCTOR = "conductor";
@@ -41,22 +41,22 @@ final class DriverThreads {
             DRIVER, SHARED_IDLE_STRATEGY_PROP_NAME,
             EXECUTOR, ASYNC_EXECUTOR_IDLE_STRATEGY_PROP_NAME);
 
-    /** What Aeron calls strategies that never give a core away. */
+    /** Aeron's names for the idle strategies that busy-spin. */
     private static final Set<String> SPINNING = Set.of(
             "spin", "noop", "org.agrona.concurrent.BusySpinIdleStrategy", "org.agrona.concurrent.NoOpIdleStrategy");
 
     private DriverThreads() {}
 
     /**
-     * The driver's threads on a machine with such cores.
+     * Assigns {@code driver.cores} to the driver's threads.
      *
-     * @throws io.fencegate.app.config.ConfigurationException if a core is not there, or a thread that spins has none
+     * @throws io.fencegate.app.config.ConfigurationException if a core is unavailable, or a spinning thread has none
      */
     static PinnedThreads of(final Configuration configuration, final Processors processors) {
         return of(configuration, processors, io.aeron.driver.Configuration.threadingMode(), System::getProperty);
     }
 
-    /** The driver's threads where Aeron is set up like that. */
+    /** Assigns the cores for a given threading mode and given Aeron settings. */
     static PinnedThreads of(
             final Configuration configuration,
             final Processors processors,
@@ -74,7 +74,7 @@ final class DriverThreads {
         return PinnedThreads.of(configuration, Settings.DRIVER_CORES, names, spinning, processors);
     }
 
-    /** Lets the driver have these threads. @return the context */
+    /** Sets the driver's thread factories, and returns the context. */
     static MediaDriver.Context pin(final PinnedThreads threads, final MediaDriver.Context context) {
         return context.conductorThreadFactory(named(threads, CONDUCTOR))
                 .senderThreadFactory(named(threads, SENDER))
@@ -84,7 +84,7 @@ final class DriverThreads {
                 .asyncExecutorThreadFactory(named(threads, EXECUTOR));
     }
 
-    /** Lets a driver sleep until it is woken, unless Aeron's own settings say how it idles. @return the context */
+    /** Makes the driver sleep until it is woken, unless Aeron's settings name an idle strategy. Returns the context. */
     static MediaDriver.Context sleepUntilWoken(final MediaDriver.Context context) {
         final ThreadingMode mode = io.aeron.driver.Configuration.threadingMode();
         final boolean hasOneNetworkThread = mode == ThreadingMode.SHARED || mode == ThreadingMode.SHARED_NETWORK;
@@ -94,7 +94,7 @@ final class DriverThreads {
                 : context;
     }
 
-    /** Aeron names them after the driver's folder, or by more letters than the kernel keeps, and top shows. */
+    /** Aeron's thread names contain the driver's directory, or are longer than the kernel keeps and top shows. */
     private static ThreadFactory named(final PinnedThreads threads, final String name) {
         return task -> threads.named(name).newThread(() -> {
             Thread.currentThread().setName(name);

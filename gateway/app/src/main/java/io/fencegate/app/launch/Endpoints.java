@@ -11,40 +11,26 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How to reach a running system: the client's settings, as its endpoints file tells them to the other commands.
+ * The client settings that reach a running server. They are printed in the READY line, and {@code up} writes them to
+ * the endpoints file for other commands.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class Endpoints {
     private final Map<String, String> values = new LinkedHashMap<>();
 
-    /**
-     * Adds a setting.
-     *
-     * @param setting of a client
-     * @param text its value
-     * @return this
-     */
+    /** Adds a client setting, and returns this. */
     public Endpoints with(final Setting<?> setting, final String text) {
         values.put(setting.name(), text);
         return this;
     }
 
-    /**
-     * The settings.
-     *
-     * @return text by name, in the order in which they were added
-     */
+    /** Returns the text of each setting by name, in insertion order. */
     public Map<String, String> values() {
         return values;
     }
 
-    /**
-     * Writes the endpoints file, whole or not at all.
-     *
-     * @param directory of the system
-     * @return removes the file again when it is closed
-     */
+    /** Writes the data directory's endpoints file atomically. Closing the result removes the file. */
     public AutoCloseable write(final Path directory) {
         final StringBuilder text = new StringBuilder("# Written by a running Fencegate, pid="
                 + ProcessHandle.current().pid() + "; removed when it ends.\n");

@@ -7,28 +7,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.event.Level;
 
 /**
- * Stops this process at once when what should be impossible has happened: no thread runs on, no hook writes to a
- * journal whose state is unknown, and the next start recovers.
+ * Halts this process after a fatal error. No other thread or shutdown hook can then write to a journal whose state is
+ * unknown, and the next start recovers.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class FailStop {
     private static final AtomicBoolean STOPPED = new AtomicBoolean();
 
     private FailStop() {}
 
-    /** Stops the process when a thread dies of a {@link Throwable} that nobody caught. */
+    /** Makes an uncaught exception in any thread halt the process. */
     public static void guardThreads() {
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> stop(ExitCode.IMPOSSIBLE, "thread=" + thread.getName(), failure));
     }
 
     /**
-     * Says why on one line, and ends the process.
+     * Logs the reason on one line, and halts the process. Only the first call does so; later ones return.
      *
-     * @param exitCode of the process
-     * @param where which part stopped
-     * @param failure that stopped it
+     * @param where which component failed
+     * @param failure the cause; may be null
      */
     public static void stop(final ExitCode exitCode, final String where, final Throwable failure) {
         if (STOPPED.compareAndSet(false, true)) {

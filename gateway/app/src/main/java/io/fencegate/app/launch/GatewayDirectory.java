@@ -14,16 +14,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where a data directory keeps gateway members, and the checks that it is not used for another kind of gateway by
+ * Locates gateway members in a data directory, and checks that the directory is not used for another kind of gateway by
  * accident, which would start without its fences.
- *
  * <pre>
  *   DIR/gateway/node0/     a member's journal and Raft log
- *   DIR/gateways-3.begun   there once `up` has run so many members
+ *   DIR/gateways-3.begun   exists once `up` has run that number of members
  * </pre>
  */
 public final class GatewayDirectory {
-    /** The largest cluster. */
     public static final int MEMBERS_MAX = 5;
 
     private static final List<Integer> COUNTS = List.of(3, MEMBERS_MAX);
@@ -38,7 +36,7 @@ public final class GatewayDirectory {
     /**
      * Finds the journals in a directory that an operator names.
      *
-     * @param directory of a journal, a member or a system
+     * @param directory a journal's, a member's, or a data directory
      * @return one journal, or those of all members in the directory
      * @throws CommandException USAGE if there is no such directory
      */
@@ -77,7 +75,7 @@ public final class GatewayDirectory {
         return Files.exists(members(directory)) ? Floor.NONE : given;
     }
 
-    /** Records that {@code up} runs so many members here. */
+    /** Records the number of members that {@code up} runs here. */
     public static void mark(final Path directory, final int count) {
         StateDirectory.mark(directory, markOf(count));
     }

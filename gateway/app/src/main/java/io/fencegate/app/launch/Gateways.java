@@ -38,17 +38,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The gateway of a system.
+ * Configures and launches a single gateway.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public final class Gateways {
-    /** Channel of a gateway for the clients of its machine. */
+    /** The gateway's channel for clients on the same host. */
     public static final String CHANNEL = Endpoints.IPC_REQUESTS;
 
     private static final long MIB = 1L << 20;
 
-    /** What the answers of one session take at most, in bytes. */
+    /** The heap that one session's responses take at most, in bytes. */
     private static final long SESSION_LENGTH = 128 << 10;
 
     private static final String FLOOR_ADVICE = "; if the journal's volume is not mounted, mount it."
@@ -59,17 +59,14 @@ public final class Gateways {
     private Gateways() {}
 
     /**
-     * Starts a gateway; it serves when this returns.
+     * Starts a gateway, which is serving when this returns.
      *
-     * @param configuration of journal, fences, threads and endpoints
-     * @param directory of the system
-     * @param aeronDirectory of the media driver, which runs
-     * @param keys where the gateway finds the keys of the seals
-     * @param floor that an operator tells
-     * @param terminal that hears of other keys
-     * @param assembly that closes the gateway
-     * @return the gateway
-     * @throws CommandException USAGE if its journal is in use or none, VIOLATION if it is damaged, LOST without a driver
+     * @param directory the data directory
+     * @param aeronDirectory the directory of a running media driver
+     * @param keys the seal keys
+     * @param floor the operator's token floor
+     * @throws CommandException USAGE if the journal is in use or unusable; VIOLATION if it is damaged; LOST if there is
+     *     no driver
      */
     public static Gateway launch(
             final Configuration configuration,
@@ -86,7 +83,7 @@ public final class Gateways {
                 .orElseGet(SealKey.Source::of);
         final GatewayConfig config = config(configuration, directory, aeronDirectory, source)
                 .withCredentials(Admissions.ofGateway(configuration, terminal));
-        // A wrong setting is told before anything takes its time.
+        // Report an invalid key file before the warm-up and recovery, which may be slow.
         source.read();
         try {
             warmUp(configuration, aeronDirectory, terminal);
@@ -129,15 +126,14 @@ public final class Gateways {
     }
 
     /**
-     * What a system that is begun in a folder knows of fences that its gateway may have forgotten. Where nothing was ever
-     * granted, or the first start ended before a journal was begun, none can be forgotten. The journal's folder is made first, so
-     * that a missing one is one that is gone.
+     * Returns the token floor for {@code up}. No fence can be missing if nothing was ever granted, or if the first
+     * start ended before it created a journal. The journal's directory is created before the sequencer's, so a missing
+     * one has been lost.
      *
-     * @param configuration that may name the journal's folder
-     * @param directory of the system
-     * @param told by the operator
-     * @return that, or that nothing was forgotten
-     * @throws CommandException USAGE if the journal's folder cannot be used, or is something else
+     * @param directory the data directory
+     * @param told the operator's token floor
+     * @return that floor, or {@link Floor#NONE} if none was given and no fence can be missing
+     * @throws CommandException USAGE if the journal's directory is unusable or holds something else
      */
     public static Floor floorOf(final Configuration configuration, final Path directory, final Floor told) {
         if (StateDirectory.hadJournal(directory)) {
@@ -157,13 +153,7 @@ public final class Gateways {
         }
     }
 
-    /**
-     * Where the gateway of a system keeps its journal.
-     *
-     * @param configuration that may name another folder
-     * @param directory of the system
-     * @return the folder, which may be missing
-     */
+    /** Returns {@code journal.directory}, or else the data directory's journal. It may not exist. */
     public static Path journalOf(final Configuration configuration, final Path directory) {
         return configuration.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> StateDirectory.journal(directory));
     }
@@ -175,14 +165,7 @@ public final class Gateways {
                         + "; make sure that it is a writable directory with free space, or set journal.directory");
     }
 
-    /**
-     * Says what was recovered, and whom the gateway trusts.
-     *
-     * @param gateway that serves
-     * @param configuration of the gateway
-     * @param hasKey whether it has a key
-     * @param terminal that hears about it
-     */
+    /** Prints what was recovered, and whether the gateway checks seals and logins. */
     public static void announce(
             final Gateway gateway, final Configuration configuration, final boolean hasKey, final Terminal terminal) {
         final RecoveryReport report = gateway.report();
@@ -225,7 +208,7 @@ public final class Gateways {
         }
     }
 
-    /** Who allows more sessions than usual has room for them: clients that open them all must not end the gateway. */
+    /** If the session limit is above its default, checks that clients cannot exhaust the heap by reaching it. */
     static void requireHeap(final int sessions, final long heapLength) {
         requireHeap(sessions, SESSION_LENGTH, heapLength);
     }
@@ -294,7 +277,7 @@ public final class Gateways {
                         configuration.get(Settings.TOKENS_ISSUER), configuration.get(Settings.GATEWAY_PARTITION)));
     }
 
-    /** Agent that talks to the driver: what Aeron throws there means that the driver is lost. */
+    /** An Aeron exception in an agent means that the driver is lost. Any other is an internal error. */
     private static void onFailure(final String agent, final String aeronDirectory, final Throwable cause) {
         if (cause instanceof AeronException) {
             FailStop.stop(

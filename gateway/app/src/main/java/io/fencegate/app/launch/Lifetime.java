@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * How long a command serves: until Ctrl-C, SIGTERM, or the end of standard input where it was asked to watch that. Then
- * it closes what it launched before the process ends. A second signal ends the process at once.
+ * Ends a long-running command on SIGINT, SIGTERM or SIGHUP, or optionally at the end of standard input.
+ * The command then has 20 s after a signal to close its components. A second signal ends the process at once.
  *
- * <p>Made and awaited by the main thread.
+ * <p>The main thread creates and awaits it.
  */
 public final class Lifetime implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 20;
@@ -23,11 +23,7 @@ public final class Lifetime implements AutoCloseable {
 
     private Lifetime() {}
 
-    /**
-     * Begins before anything is launched, so that a signal during the launch closes what is there.
-     *
-     * @return the lifetime
-     */
+    /** Installs the signal handlers. Call it first, so that a signal during start-up closes what was launched. */
     public static Lifetime begin() {
         final Lifetime lifetime = new Lifetime();
         for (final String signal : List.of("INT", "TERM", "HUP")) {
@@ -36,17 +32,13 @@ public final class Lifetime implements AutoCloseable {
         return lifetime;
     }
 
-    /**
-     * Ends the lifetime when a stream ends too.
-     *
-     * @param in standard input of this process
-     */
+    /** Also requests shutdown when a stream, such as standard input, ends. */
     public void endWith(final InputStream in) {
         final Thread watcher = new Thread(
                 () -> {
                     try {
                         while (in.read() >= 0) {
-                            // What comes is not for this role; only the end counts.
+                            // Only the end of the input matters.
                             continue;
                         }
                     } catch (final IOException broken) {
@@ -59,7 +51,7 @@ public final class Lifetime implements AutoCloseable {
         watcher.start();
     }
 
-    /** Waits for the end. */
+    /** Blocks until shutdown is requested. */
     public void await() {
         try {
             ended.await();
@@ -68,12 +60,7 @@ public final class Lifetime implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits for the end, for a while.
-     *
-     * @param timeoutMs how long at most, in milliseconds
-     * @return whether the end came
-     */
+    /** Waits up to a timeout, and returns whether shutdown was requested. */
     public boolean await(final long timeoutMs) {
         try {
             return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
@@ -83,22 +70,22 @@ public final class Lifetime implements AutoCloseable {
         }
     }
 
-    /** Whether the end came. @return true from the first signal on */
+    /** Returns whether shutdown was requested. */
     public boolean isOver() {
         return ended.getCount() == 0;
     }
 
-    /** Everything that was launched is closed: the process may end. */
+    /** Reports that all components are closed, which cancels the watchdog. */
     @Override
     public void close() {
         closed.countDown();
     }
 
-    /** The main thread closes everything; what takes too long is cut short. */
+    /** The main thread closes the components. A watchdog halts the process if that takes too long. */
     private void onSignal() {
-        // The end of standard input is no impatience: who ends a process often closes its input as well.
+        // The end of standard input does not count as a first signal: a parent often closes it and signals too.
         if (isSignalled.getAndSet(true)) {
-            // A command's own driver takes its folder with it.
+            // Unlike a halt, this runs the hook that removes an embedded driver's directory.
             Runtime.getRuntime().exit(TERMINATED);
         }
         ended.countDown();

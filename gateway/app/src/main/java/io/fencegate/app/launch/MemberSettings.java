@@ -23,7 +23,7 @@ final class MemberSettings {
     private final MaintenanceConfig maintenance;
     private final ClusterTimings timings;
 
-    /** Throws a {@link ConfigurationException} if the settings do not fit this host, or so many members in a process. */
+    /** Throws a {@link ConfigurationException} if the settings do not suit this host or the number of members here. */
     MemberSettings(final Configuration configuration, final int membersHere) {
         if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.SHARED) {
             throw new ConfigurationException("threads.mode=" + configuration.text(Settings.THREADS_MODE) + " ("

@@ -9,9 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A file with secrets, which only its owner may change.
+ * Reads and writes credentials files, which only their owner may change, and turns failures into usage errors.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class OwnerFile {
     static final int LENGTH_MAX = 16 << 20;
@@ -19,11 +19,9 @@ public final class OwnerFile {
     private OwnerFile() {}
 
     /**
-     * Reads a file of credentials.
+     * Reads a credentials file, whose mode {@link SecretFile} must accept.
      *
-     * @param file with a mode that {@link SecretFile} accepts
-     * @return its text
-     * @throws CommandException USAGE if it is missing, too long, cannot be read, or others may use it
+     * @throws CommandException USAGE if it is missing, too long, unreadable or accessible to others
      */
     public static String read(final Path file) {
         try {
@@ -42,10 +40,8 @@ public final class OwnerFile {
     }
 
     /**
-     * Writes a new file.
+     * Creates a file atomically.
      *
-     * @param file that must not exist yet
-     * @param text that it shall hold
      * @throws CommandException USAGE if it exists, or cannot be written
      */
     public static void create(final Path file, final String text) {
@@ -61,10 +57,8 @@ public final class OwnerFile {
     }
 
     /**
-     * Writes a file anew, whole or not at all.
+     * Creates or replaces a file atomically.
      *
-     * @param file that may exist
-     * @param text that it shall hold
      * @throws CommandException USAGE if it cannot be written
      */
     public static void replace(final Path file, final String text) {

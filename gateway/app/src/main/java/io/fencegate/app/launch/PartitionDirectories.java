@@ -19,23 +19,12 @@ import java.util.stream.IntStream;
 public final class PartitionDirectories {
     private PartitionDirectories() {}
 
-    /**
-     * Locates a partition.
-     *
-     * @param directory the system's data directory
-     * @param index of the partition
-     * @return its data directory
-     */
+    /** Returns a partition's data directory inside that of {@code up}. */
     public static Path of(final Path directory, final int index) {
         return directory.resolve("partition" + index);
     }
 
-    /**
-     * Counts a directory's partitions.
-     *
-     * @param directory a data directory
-     * @return their number, or 0 if it is not partitioned
-     */
+    /** Returns the number of partitions in a data directory, or 0 if it is not partitioned. */
     public static int countOf(final Path directory) {
         return IntStream.rangeClosed(2, Settings.PARTITIONS_MAX)
                 .filter(count -> Files.exists(directory.resolve(markOf(count))))
@@ -43,11 +32,7 @@ public final class PartitionDirectories {
                 .orElse(0);
     }
 
-    /**
-     * Refuses a partitioned directory where one gateway's is needed.
-     *
-     * @param directory that an operator named
-     */
+    /** Throws USAGE if a directory is partitioned, for commands that work on one gateway. */
     public static void requireOneGateway(final Path directory) {
         final int count = countOf(directory);
         if (count > 0) {

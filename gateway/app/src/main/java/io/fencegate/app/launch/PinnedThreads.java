@@ -10,9 +10,9 @@ import java.util.concurrent.ThreadFactory;
 import net.openhft.affinity.Affinity;
 
 /**
- * The threads of a role, and the cores that a setting gives them: the first core to the first thread, and so on.
+ * Assigns the cores that a setting lists to a server's threads, in order.
  *
- * <p>The main thread; a pinned thread pins itself before its agent starts.
+ * <p>Used by the main thread. Each new thread pins itself before its agent starts.
  */
 final class PinnedThreads {
     private final String told;
@@ -20,7 +20,7 @@ final class PinnedThreads {
     private final List<Integer> cores;
     private final Map<String, String> spinning;
 
-    /** A thread begins where the one that made it runs: those without a core have to be freed of their maker's. */
+    /** The affinity of threads without a core. They would otherwise inherit that of a pinned creator. */
     private final BitSet anywhere;
 
     private PinnedThreads(
@@ -36,15 +36,12 @@ final class PinnedThreads {
     }
 
     /**
-     * The threads of a role.
+     * Assigns the cores and validates the result.
      *
-     * @param configuration that gives them cores
-     * @param setting that does
-     * @param names of the threads, in the order in which they get cores
-     * @param spinning those that never give their core away, each with the setting that says so
-     * @param processors of the machine
-     * @return the threads
-     * @throws ConfigurationException if a core is not there, is one too many, or is missing for a thread that spins
+     * @param setting the setting that lists the cores
+     * @param names the threads, in the order in which they get cores
+     * @param spinning the threads that busy-spin, each with the {@code name=value} setting that makes it spin
+     * @throws ConfigurationException if a core is unavailable or has no thread, or a spinning thread lacks its own core
      */
     static PinnedThreads of(
             final Configuration configuration,
@@ -77,11 +74,9 @@ final class PinnedThreads {
     }
 
     /**
-     * Checks that no thread has the core of one that spins.
+     * Checks that no spinning thread shares its core. Both arguments may be the same object.
      *
-     * @param some threads
-     * @param others of the same machine, or the same ones
-     * @throws ConfigurationException that names two that would keep each other waiting
+     * @throws ConfigurationException naming the two threads
      */
     static void requireApart(final PinnedThreads some, final PinnedThreads others) {
         for (int i = 0; i < some.cores.size(); i++) {
@@ -99,12 +94,12 @@ final class PinnedThreads {
         }
     }
 
-    /** Whether no thread has a core. @return true where the setting is empty */
+    /** Returns whether no thread is pinned. */
     boolean isEmpty() {
         return cores.isEmpty();
     }
 
-    /** Makes the thread of that name. @return a factory whose threads have its core, or run anywhere */
+    /** Returns the factory for the named thread, which runs on its core or, without one, anywhere. */
     ThreadFactory named(final String name) {
         return isEmpty()
                 ? Thread::new
@@ -114,7 +109,7 @@ final class PinnedThreads {
                 });
     }
 
-    /** Makes all threads. @return a factory whose threads find their cores by the names that they have when they start */
+    /** Returns a factory whose threads look up their core by the name that they have when they start. */
     ThreadFactory byName() {
         return isEmpty()
                 ? Thread::new
@@ -124,7 +119,7 @@ final class PinnedThreads {
                 });
     }
 
-    /** The set of that core alone. */
+    /** Returns the affinity mask of one core. */
     static BitSet mask(final int core) {
         final BitSet mask = new BitSet();
         mask.set(core);

@@ -7,27 +7,25 @@ import java.util.function.IntPredicate;
 import net.openhft.affinity.Affinity;
 
 /**
- * The cores that this process can have. Isolated ones run only threads that ask for them, and so the JVM does not count them; a
- * container may be kept from others.
+ * The cores that this process can use. Isolated cores run only pinned threads, so the JVM does not count them. A
+ * container may be excluded from others. Immutable.
  *
- * <p>Immutable; any thread.
- *
- * @param shared number of cores on which threads run that ask for none
- * @param isShared whether a core is one of them
- * @param isPinnable whether a thread can be put on a core
+ * @param shared the number of cores on which unpinned threads run
+ * @param isShared whether a core is one of those
+ * @param isPinnable whether a thread can be pinned to a core
  */
 record Processors(int shared, IntPredicate isShared, IntPredicate isPinnable) {
-    /** Those of this machine. Nothing is asked of it before a core is named. @return as they are now */
+    /** Returns this host's cores. The kernel is queried only when a core is tested. */
     static Processors ofMachine() {
         return new Processors(Runtime.getRuntime().availableProcessors(), Processors::isShared, Processors::canPin);
     }
 
-    /** The same machine for another process, which may have cores that this one is kept from. */
+    /** Returns the view of another process on this host, which may use cores that this one cannot. */
     Processors ofOthers() {
         return new Processors(shared, isShared, core -> true);
     }
 
-    /** How many cores the process has together with those that its threads ask for. */
+    /** Returns the number of shared cores, plus those of the given cores that only pinned threads can use. */
     int with(final Collection<Integer> cores) {
         return shared
                 + (int) cores.stream()
@@ -38,11 +36,11 @@ record Processors(int shared, IntPredicate isShared, IntPredicate isPinnable) {
 
     private static boolean isShared(final int core) {
         final BitSet mask = Affinity.getAffinity();
-        // Empty where the system pins no threads.
+        // The mask is empty on systems without thread affinity.
         return mask.isEmpty() || mask.get(core);
     }
 
-    /** Only the kernel knows: tried by a thread that ends with it. */
+    /** Tries the core on a temporary thread, because only the kernel knows the result. */
     private static boolean canPin(final int core) {
         return CompletableFuture.supplyAsync(
                         () -> {

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The file of the seals' keys, a {@link SecretFile}: a key a line, 32 hexadecimal digits each, the newest last. A
- * line that ends with {@code retired} keeps a key that gateways take no more, and that a sequencer may need still to read
- * its own log. Lines that start with {@code #} are comments.
+ * The seal key file, a {@link SecretFile} with one key per line: 32 hexadecimal digits, the newest last. A line that
+ * ends with {@code retired} holds a key that gateways no longer accept, but that a sequencer may still need to replay
+ * its log. Lines that start with {@code #} are comments.
  *
- * <p>Any thread. A change replaces the whole file at once.
+ * <p>Thread-safe. A change replaces the file atomically.
  */
 public final class SealKeyFile {
     private static final String RETIRED = "retired";
@@ -30,34 +30,23 @@ public final class SealKeyFile {
     private final Path path;
     private final ReloadedFile file;
 
-    /** One line. */
+    /** One key and its line. */
     private record Entry(SealKey key, boolean isRetired, String text) {}
 
-    /**
-     * A file that is read when it is asked for keys.
-     *
-     * @param path of the file
-     */
+    /** Refers to a file, which is read each time its keys are requested. */
     public SealKeyFile(final Path path) {
         this.path = path;
         file = new ReloadedFile(path, SealKeyFile::read);
     }
 
-    /**
-     * The file that the configuration names.
-     *
-     * @param configuration that may name one
-     * @return the file, or nothing where none is named
-     */
+    /** Returns the file that {@code seal.key.file} names, if it is set. */
     public static Optional<SealKeyFile> configured(final Configuration configuration) {
         return configuration.get(Settings.SEAL_KEY_FILE).map(SealKeyFile::new);
     }
 
     /**
-     * Makes a new file with a new key from the system's random source.
+     * Creates a file with a new random key, and returns the key.
      *
-     * @param file that must not exist yet
-     * @return the key
      * @throws CommandException USAGE if the file exists or cannot be written
      */
     public static SealKey create(final Path file) {
@@ -77,10 +66,9 @@ public final class SealKeyFile {
     }
 
     /**
-     * Adds a new key from the system's random source.
+     * Appends a new random key, and returns it.
      *
-     * @return the key, which is the newest then
-     * @throws CommandException USAGE if there is no such file, it cannot be used, or cannot be written
+     * @throws CommandException USAGE if the file is missing, invalid or cannot be written
      */
     public SealKey append() {
         final String digits = randomDigits();
@@ -93,8 +81,7 @@ public final class SealKeyFile {
     /**
      * Marks a key as retired.
      *
-     * @param fingerprint of the key
-     * @throws CommandException USAGE if the file has no such key, or no other one is left
+     * @throws CommandException USAGE if the file has no such key, or no live key would remain
      */
     public void retire(final long fingerprint) {
         final List<String> lines = lines();
@@ -120,10 +107,9 @@ public final class SealKeyFile {
     }
 
     /**
-     * Reads the keys that gateways take.
+     * Reads the keys that are not retired, the newest last. There is at least one.
      *
-     * @return those that are not retired, the newest last; one at least
-     * @throws CommandException USAGE if the file is missing, holds no such key, or others may read it
+     * @throws CommandException USAGE if the file is missing, has no live key, or is accessible to others
      */
     public List<SealKey> live() {
         return entries().stream()
@@ -133,10 +119,9 @@ public final class SealKeyFile {
     }
 
     /**
-     * Reads every key.
+     * Reads every key: the retired ones first, then the others with the newest last.
      *
-     * @return the retired ones first, then the others, the newest last
-     * @throws CommandException USAGE as {@link #live}
+     * @throws CommandException USAGE as for {@link #live}
      */
     public List<SealKey> all() {
         final List<Entry> entries = entries();
@@ -193,7 +178,7 @@ public final class SealKeyFile {
         return !line.isEmpty() && !line.startsWith("#");
     }
 
-    /** Whatever is wrong with a line, no digit of it is shown. */
+    /** Parses a line. An error message never shows any of its digits. */
     private Entry entry(final String line, final int number) {
         final boolean isRetired = line.endsWith(RETIRED);
         final String digits =

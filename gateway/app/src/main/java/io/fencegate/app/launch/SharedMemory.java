@@ -22,23 +22,22 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The folder in memory where the media drivers of a system keep their buffers, one folder for each driver, always the
- * same for the same system:
- *
+ * The shared-memory directory in which media drivers keep their buffers. Each driver has a subdirectory, whose name
+ * contains a checksum of the data directory's path and so is the same at every start:
  * <pre>
- *   fencegate-driver-CRC            of a gateway and the clients of its machine
- *   fencegate-sequencer-CRC-node0   of a node of a sequencer within one process
- *   fencegate-node0-CRC             of a node of a deployed sequencer
- *   fencegate-gateway0-CRC          of a member of a replicated gateway
+ *   fencegate-driver-CRC            a gateway and the clients on its host
+ *   fencegate-sequencer-CRC-node0   a sequencer node, if all run in one process
+ *   fencegate-node0-CRC             a sequencer node in its own process
+ *   fencegate-gateway0-CRC          a member of a replicated gateway
  * </pre>
  *
- * <p>The main thread.
+ * <p>Used by the main thread.
  */
 public final class SharedMemory {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long MIB = 1L << 20;
 
-    /** Logs of some clients' requests and answers, or of a node's traffic with the others. */
+    /** The space allowed for the log buffers of a few clients, or of a node's cluster traffic. */
     private static final long LOGS_LENGTH = 16 * MIB;
 
     /** A file system below this size, such as a container's default of 64 MiB, is kept for the gateway and its clients. */
@@ -50,12 +49,7 @@ public final class SharedMemory {
         this.parent = parent;
     }
 
-    /**
-     * The folder that the configuration names.
-     *
-     * @param configuration that may leave the choice to us
-     * @return the folder
-     */
+    /** Uses {@code memory.directory}, else {@code /dev/shm} if it is writable, else the temporary directory. */
     public static SharedMemory of(final Configuration configuration) {
         return new SharedMemory(configuration
                 .get(Settings.MEMORY_DIRECTORY)
@@ -63,51 +57,45 @@ public final class SharedMemory {
     }
 
     /**
-     * Where the driver of a gateway and its clients keeps its buffers.
+     * Returns the directory of the driver that a gateway and its clients share. It may not exist.
      *
-     * @param directory of the system
-     * @return the driver's folder, which may be missing
+     * @param directory the data directory
      */
     public Path driver(final Path directory) {
         return parent.resolve("fencegate-driver-" + crc(directory));
     }
 
     /**
-     * Where the nodes of a sequencer within one process keep theirs: the path to which each node's number is added.
-     * If shared memory is small, it is in the system's directory.
+     * Returns the path prefix for the drivers of sequencer nodes in one process; each node appends {@code -node0} and
+     * so on. If shared memory is small, the path is in the data directory.
      *
-     * @param directory of the sequencer
-     * @return the path without {@code -node0}
+     * @param directory the sequencer's directory
      */
     public Path embeddedNodes(final Path directory) {
         return (isSmall(parent) ? overflow(directory) : parent).resolve("fencegate-sequencer-" + crc(directory));
     }
 
     /**
-     * Where the driver of one node of a deployed sequencer keeps its buffers.
+     * Returns the driver directory of a sequencer node in its own process. It may not exist.
      *
-     * @param directory of the sequencer
-     * @param node its number
-     * @return the driver's folder, which may be missing
+     * @param directory the sequencer's directory
      */
     public Path deployedNode(final Path directory, final int node) {
         return parent.resolve("fencegate-node" + node + "-" + crc(directory));
     }
 
     /**
-     * Where the driver of a replicated gateway's member keeps its buffers. If shared memory is small, that is in the
-     * system's directory.
+     * Returns the driver directory of a gateway member. It may not exist, and is in the data directory if shared memory
+     * is small.
      *
-     * @param directory of the system
-     * @param id of the member
-     * @return the driver's folder, which may be missing
+     * @param directory the data directory
      */
     public Path gatewayMember(final Path directory, final int id) {
         return (isSmall(parent) ? overflow(StateDirectory.sequencer(directory)) : parent)
                 .resolve("fencegate-gateway" + id + "-" + crc(directory));
     }
 
-    /** Where a system's driver puts logs once it has mapped half of the shared memory; empty unless that is small. */
+    /** Returns where a driver puts log buffers once it has mapped half of the shared memory, if that is small. */
     Optional<DriverLogs.Overflow> driverOverflow(final Path directory) {
         final Path logs = overflow(StateDirectory.sequencer(directory)).resolve("driver");
         return isSmall(parent)
@@ -115,7 +103,7 @@ public final class SharedMemory {
                 : Optional.empty();
     }
 
-    /** Configures the driver of one command, and checks that it has room. */
+    /** Configures the embedded driver of one command, and checks that it has enough space. */
     MediaDriver.Context command() {
         prepare(parent);
         final MediaDriver.Context context = ClientDriverDirectories.newContext(parent);
@@ -124,10 +112,9 @@ public final class SharedMemory {
     }
 
     /**
-     * The folders of all nodes of a sequencer that are there.
+     * Lists the existing driver directories of a sequencer's nodes, sorted by name.
      *
-     * @param directory of the sequencer
-     * @return in the order of their names
+     * @param directory the sequencer's directory
      */
     public List<Path> nodes(final Path directory) {
         return Stream.of(parent, overflow(directory))
@@ -173,11 +160,10 @@ public final class SharedMemory {
     }
 
     /**
-     * Checks that drivers have room, before the first of them is launched: without room a driver dies of a bus error.
-     * What an earlier run left behind is removed by its successor and counts as free.
+     * Checks that there is space for drivers before the first is launched, because a driver without space dies of
+     * SIGBUS. Files from an earlier run count as free, since the new drivers remove them.
      *
-     * @param aeronDirectories of the drivers that will be launched
-     * @throws CommandException USAGE if there is not enough space, with what is needed and what is free
+     * @throws CommandException USAGE if there is not enough space; the message gives the needed and free amounts
      */
     public static void require(final List<Path> aeronDirectories) {
         prepare(aeronDirectories.get(0).getParent());
@@ -214,8 +200,8 @@ public final class SharedMemory {
     }
 
     /**
-     * A driver empties its folder at its start, links in it included. The folder's name is known to all, and its parent is
-     * open to all: what somebody else has put there is not touched.
+     * Refuses a directory that another user may have planted. A driver empties its directory at start, including any
+     * links, and the name is predictable in a world-writable parent.
      */
     private static void requireOurs(final Path aeronDirectory) throws IOException {
         if (!Files.exists(aeronDirectory, LinkOption.NOFOLLOW_LINKS)) {
@@ -235,11 +221,10 @@ public final class SharedMemory {
     }
 
     /**
-     * Closes a driver's folder to others, since seals pass through it. A group that may write it shares the driver on
-     * purpose (a umask of 0007), and keeps it.
+     * Denies other users access to a newly launched driver's directory, because seals pass through it. If the group has
+     * write access, the driver is shared on purpose (a umask of 0007), and the group keeps it.
      *
-     * @param aeronDirectory of a driver that was just launched
-     * @throws CommandException USAGE if that cannot be done
+     * @throws CommandException USAGE if the permissions cannot be set
      */
     static void protect(final Path aeronDirectory) {
         try {
@@ -258,7 +243,7 @@ public final class SharedMemory {
         return Files.getPosixFilePermissions(directory, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** What a driver takes at its start, and room for logs. */
+    /** Returns the bytes that a driver allocates at start, plus space for log buffers. */
     private static long driverLength(final MediaDriver.Context context) {
         final int values = context.counterValuesBufferLength();
         return CncFileDescriptor.META_DATA_LENGTH

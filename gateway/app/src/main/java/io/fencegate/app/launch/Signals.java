@@ -3,23 +3,23 @@ package io.fencegate.app.launch;
 import java.lang.reflect.Proxy;
 
 /**
- * Signals that this process answers itself. A shutdown hook would not do: while hooks run, a JVM refuses what libraries
- * want of it at their first use, and no hook knows which signal it was.
+ * Installs signal handlers. A shutdown hook is not enough: it cannot tell which signal arrived, and during shutdown the
+ * JVM refuses what some libraries need at their first use.
  *
- * <p>Any thread; what is to be done is run by a thread of the JVM.
+ * <p>Thread-safe. Handlers run on a JVM thread.
  */
 public final class Signals {
     private Signals() {}
 
     /**
-     * Answers a signal from now on, unless whoever started this process wanted it ignored.
+     * Handles a signal from now on, unless this process was started with it ignored.
      *
-     * @param name without SIG, as INT or TERM
-     * @param action at each signal; short
+     * @param name without SIG, such as INT or TERM
+     * @param action runs at each signal, and must be short
      */
     public static void handle(final String name, final Runnable action) {
         try {
-            // sun.misc.Signal is part of every JDK (module jdk.unsupported), and cannot be named without a warning.
+            // Every JDK has sun.misc.Signal (module jdk.unsupported), but naming it causes a compiler warning.
             final Class<?> signal = Class.forName("sun.misc.Signal");
             final Class<?> handler = Class.forName("sun.misc.SignalHandler");
             final Object proxy = Proxy.newProxyInstance(
@@ -37,7 +37,7 @@ public final class Signals {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
         } catch (final ReflectiveOperationException unavailable) {
-            // The JVM was told to leave signals alone (-Xrs): the kernel's own answer stands.
+            // The JVM runs with -Xrs, so the signal keeps its default action.
             System.getLogger(Signals.class.getName())
                     .log(System.Logger.Level.DEBUG, "signal={0} is not handled: {1}", name, unavailable);
         }

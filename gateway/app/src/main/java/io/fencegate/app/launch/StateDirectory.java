@@ -17,22 +17,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The folder of one running system, claimed by one process at a time. The lock is the kernel's and ends with the
- * process, however it ends.
- *
+ * The layout of a data directory, and the lock that lets each role run only once in it. The kernel releases the lock
+ * when the process ends for any reason.
  * <pre>
- *   DIR/up.lock                claimed while a process runs the whole system
- *   DIR/driver.lock            claimed while a process runs its media driver
- *   DIR/endpoints.properties   how to reach it; only while it runs
- *   DIR/seal.key               made at the first start, readable by its owner only
+ *   DIR/up.lock                locked while `up` runs
+ *   DIR/driver.lock            locked while the media driver runs
+ *   DIR/endpoints.properties   the client settings; only while `up` runs
+ *   DIR/seal.key               created at the first start, readable only by its owner
  *   DIR/sequencer/             the sequencer's logs and snapshots
- *   DIR/buffers/               media driver files that a small shared memory has no room for; only while it runs
- *   DIR/journal/               the gateway's journal: what `audit` reads
+ *   DIR/buffers/               media driver files that do not fit in a small shared memory; only while running
+ *   DIR/journal/               the gateway's journal, which `audit` reads
  *   DIR/gateway/               the members of a replicated gateway; see {@link GatewayDirectory}
- *   DIR/journal.begun          there once the gateway had a journal: from then on a missing one is one that is gone
+ *   DIR/journal.begun          exists once the gateway has had a journal, so that a missing one counts as lost
  * </pre>
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class StateDirectory implements AutoCloseable {
     private static final String ENDPOINTS_NAME = "endpoints.properties";
@@ -47,12 +46,9 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * Claims a folder for a role, making it where it is missing.
+     * Locks a data directory for a role, creating the directory if needed. Closing the result releases the lock.
      *
-     * @param path of the folder
-     * @param role that may run once in it
-     * @return the claim; close it to let the folder go
-     * @throws CommandException USAGE if another process holds it, or it cannot be written
+     * @throws CommandException USAGE if another process holds the lock, or the directory is not writable
      */
     public static StateDirectory claim(final Path path, final String role) {
         requireNoBackup(path);
@@ -95,10 +91,9 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * Makes the folder of a journal.
+     * Creates a journal's directory, unless it exists.
      *
-     * @param journal that may be there
-     * @throws CommandException USAGE if it cannot be made
+     * @throws CommandException USAGE if it cannot be created
      */
     static void makeJournal(final Path journal) {
         requireNoBackup(journal);
@@ -110,41 +105,25 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Where a system that runs in a folder says how to reach it.
-     *
-     * @param directory of the system
-     * @return the endpoints file, which may be missing
-     */
+    /** Returns the path of a data directory's endpoints file. */
     public static Path endpointsFile(final Path directory) {
         return directory.resolve(ENDPOINTS_NAME);
     }
 
-    /**
-     * Where the gateway's journal lies.
-     *
-     * @param directory of the system
-     * @return the folder, which may be missing
-     */
+    /** Returns the default path of a data directory's journal. */
     public static Path journal(final Path directory) {
         return directory.resolve("journal");
     }
 
-    /**
-     * Whether the system's gateway ever had a journal, wherever that is.
-     *
-     * @param directory of the system
-     * @return true once {@link #markJournal} was called
-     */
+    /** Returns whether {@link #markJournal} was ever called for this data directory. */
     public static boolean hadJournal(final Path directory) {
         return Files.exists(directory.resolve(JOURNAL_MARK));
     }
 
     /**
-     * The system's gateway has a journal.
+     * Records that the gateway has a journal, wherever that is stored.
      *
-     * @param directory of the system
-     * @throws CommandException USAGE if that cannot be written down
+     * @throws CommandException USAGE if the marker file cannot be created
      */
     public static void markJournal(final Path directory) {
         mark(directory, JOURNAL_MARK);
@@ -165,11 +144,9 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * Finds a journal in the folder that somebody names.
+     * Returns the journal directory inside a data directory, or else the given directory itself.
      *
-     * @param directory of the journal, or of the system that keeps it
-     * @return folder of the journal
-     * @throws CommandException if there is no such folder
+     * @throws CommandException USAGE if there is no such directory
      */
     public static Path findJournal(final Path directory) {
         if (!Files.isDirectory(directory)) {
@@ -179,27 +156,17 @@ public final class StateDirectory implements AutoCloseable {
         return Files.isDirectory(inside) ? inside : directory;
     }
 
-    /**
-     * Where the sequencer's logs lie.
-     *
-     * @param directory of the system
-     * @return the folder, which may be missing
-     */
+    /** Returns the path of the sequencer's directory. */
     public static Path sequencer(final Path directory) {
         return directory.resolve("sequencer");
     }
 
-    /**
-     * Where the seals' key lies.
-     *
-     * @param directory of the system
-     * @return the file, which may be missing
-     */
+    /** Returns the default path of the seal key file. */
     public static Path sealKey(final Path directory) {
         return directory.resolve("seal.key");
     }
 
-    /** Lets the folder go. */
+    /** Releases the lock. */
     @Override
     public void close() {
         try {

@@ -15,12 +15,8 @@ public final class StoppedSequencer {
     private StoppedSequencer() {}
 
     /**
-     * Checks whether a directory has the whole sequencer of an {@code up}, and the settings name no other. The endpoints that a
-     * killed {@code up} leaves behind do not count.
-     *
-     * @param configuration of the command
-     * @param directory the data directory
-     * @return true if it should be started
+     * Returns whether a data directory has the whole sequencer of an {@code up}, and the settings name no other. The
+     * endpoints that a killed {@code up} leaves behind do not count.
      */
     public static boolean isIn(final Configuration configuration, final Path directory) {
         final boolean isNamed =
@@ -32,15 +28,7 @@ public final class StoppedSequencer {
         return !isNamed && StateDirectory.hadJournal(directory) && nodes(directory) % 2 == 1;
     }
 
-    /**
-     * Starts the sequencer.
-     *
-     * @param configuration of the system
-     * @param directory its data directory
-     * @param terminal for notices
-     * @param assembly stops it
-     * @return the configuration with which a client reaches it
-     */
+    /** Starts the data directory's sequencer, and returns a configuration with which a client reaches it. */
     public static Configuration launch(
             final Configuration configuration, final Path directory, final Terminal terminal, final Assembly assembly) {
         assembly.add(StateDirectory.claim(directory, "up"));

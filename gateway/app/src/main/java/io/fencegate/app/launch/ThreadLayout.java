@@ -10,28 +10,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which thread of a gateway runs where, and how it waits there.
+ * Turns the {@code threads.*} settings into the gateway's cores and idle strategies.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 final class ThreadLayout {
-    /** Below this many cores a thread that spins starves those that it waits for. */
+    /** With fewer cores, a spinning thread starves those that it waits for. */
     private static final int DEDICATED_CORES_MIN = 4;
 
     private ThreadLayout() {}
 
     /**
-     * The layout that the configuration asks for, on this machine.
+     * Returns the configured layout for this host.
      *
-     * @param configuration of the threads
-     * @return how the gateway's threads wait, and what threads they are
-     * @throws ConfigurationException if the settings contradict each other or the machine
+     * @throws ConfigurationException if the settings conflict with each other or with the host
      */
     static Threading of(final Configuration configuration) {
         return of(configuration, Processors.ofMachine());
     }
 
-    /** The layout on a machine with such cores. */
+    /** Returns the configured layout for the given cores. */
     static Threading of(final Configuration configuration, final Processors processors) {
         final ThreadsIdle idle = configuration.get(Settings.THREADS_IDLE);
         final List<Integer> cores = configuration.get(Settings.THREADS_CORES);
@@ -63,11 +61,9 @@ final class ThreadLayout {
     }
 
     /**
-     * Checks that threads of the same machine keep clear of those of gateway and driver that spin.
+     * Checks that other threads on this host share no core with a gateway or driver thread, if either one spins.
      *
-     * @param others with their cores
-     * @param configuration of gateway and driver, too
-     * @throws ConfigurationException that names two that would keep each other waiting
+     * @throws ConfigurationException naming the two threads
      */
     static void requireApart(final PinnedThreads others, final Configuration configuration) {
         if (others.isEmpty()) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Keys of a running gateway, whose changes and failures are told to the user, once each.
+ * Wraps a running gateway's key source, and logs each change and each failure once. The first read is not logged.
  *
- * <p>One thread at a time: the one that launches, then the one that looks for keys.
+ * <p>Used by one thread at a time: the launching thread, then the one that reloads keys.
  */
 final class ToldKeys implements SealKey.Source {
     private final SealKey.Source file;
@@ -16,12 +16,6 @@ final class ToldKeys implements SealKey.Source {
     private String keysLast;
     private String failureLast = "";
 
-    /**
-     * Tells nothing of the keys that are found first.
-     *
-     * @param file where the keys are
-     * @param terminal that hears
-     */
     ToldKeys(final SealKey.Source file, final Terminal terminal) {
         this.file = file;
         this.terminal = terminal;

@@ -15,24 +15,20 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Writes a small file that only its owner may use, whole or not at all: also where the disk is full, the process is killed, or
- * power is lost.
+ * Writes a small private file atomically, even if the disk is full, the process is killed or power is lost.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class WholeFile {
-    /** What the owner may do, and nobody else anything. */
     private static final Set<PosixFilePermission> OWNER_ONLY =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
     private WholeFile() {}
 
     /**
-     * Writes a new file.
+     * Creates a file that only its owner can access.
      *
-     * @param file that must not exist yet
-     * @param text that it shall hold
-     * @throws IOException if it exists, which is a FileAlreadyExistsException, or cannot be written
+     * @throws IOException if it cannot be written; a {@code FileAlreadyExistsException} if it exists
      */
     static void create(final Path file, final String text) throws IOException {
         final Path fresh = write(file, text);
@@ -45,12 +41,8 @@ final class WholeFile {
     }
 
     /**
-     * Writes a file anew. Whoever reads it meanwhile sees the old one or the new one, and who could read the old one can read
-     * the new one: it has the same owner and mode, and stands where a link to it leads.
-     *
-     * @param file that may exist
-     * @param text that it shall hold
-     * @throws IOException if it cannot be written
+     * Creates or replaces a file. A concurrent reader sees either the old content or the new. The owner and mode are
+     * preserved, and a symbolic link is followed.
      */
     static void replace(final Path file, final String text) throws IOException {
         final boolean exists = Files.exists(file);

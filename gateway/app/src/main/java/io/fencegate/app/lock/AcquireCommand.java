@@ -8,7 +8,7 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
 import picocli.CommandLine.Command;
 
-/** {@code acquire NAME}: prints the ticket of a new lease. */
+/** {@code fencegate acquire}: acquires a lease and prints its ticket. */
 @Command(
         name = "acquire",
         description = {
@@ -27,11 +27,6 @@ import picocli.CommandLine.Command;
                     + " 3 sequencer unreachable; 128+N interrupted by signal N."
         })
 public final class AcquireCommand extends LeasingCommand {
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public AcquireCommand(final Terminal terminal) {
         super(terminal, Side.SEQUENCER);
     }
@@ -46,7 +41,7 @@ public final class AcquireCommand extends LeasingCommand {
         try {
             print(Shapes.lease("GRANTED", lease), lease.ticket());
         } catch (final OutputClosedException unread) {
-            // Nobody else knows the ticket: the lease would block the resource for its whole time.
+            // Nobody received the ticket, so the lease would block the resource for its whole TTL.
             release(client, lease);
             throw unread;
         }

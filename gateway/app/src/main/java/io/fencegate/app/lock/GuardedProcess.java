@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The program that runs while a lease is held, under a {@link Supervisor}. It has our standard streams and our process
- * group, so that Ctrl-C and job control reach it as if it had been started without us. If either this process or the
- * supervisor is killed, the other one ends the program's process tree.
+ * The user's program, which runs under a {@link Supervisor} while a lease is held. It has this process's standard
+ * streams and process group, so Ctrl-C and job control reach it directly. If either this process or the supervisor is
+ * killed, the other one terminates the program's process tree.
  *
- * <p>One thread; {@link #pass} any.
+ * <p>Not thread-safe, except for {@link #pass}.
  */
 final class GuardedProcess {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -32,13 +32,11 @@ final class GuardedProcess {
     }
 
     /**
-     * Starts it.
+     * Starts the supervisor, which starts the program.
      *
-     * @param tree empty; takes the processes
-     * @param command to run
-     * @param graceNs between SIGTERM and SIGKILL
+     * @param tree an empty tree, which the new processes join
+     * @param graceNs the time between SIGTERM and SIGKILL
      * @param deadlineNs as for {@link #allowUntil}
-     * @return the process
      * @throws CommandException COMMAND_NOT_EXECUTABLE if the supervisor cannot be started
      */
     static GuardedProcess start(
@@ -58,32 +56,32 @@ final class GuardedProcess {
         }
     }
 
-    /** Lets it run until a time of {@link System#nanoTime}, at which it is ended even if this process is paused. */
+    /** Sets the {@link System#nanoTime} at which the program is terminated, even if this process is paused. */
     void allowUntil(final long deadlineNs) {
         state.set(Slot.DEADLINE_NS, deadlineNs);
     }
 
-    /** Whether it was ended because its deadline passed. */
+    /** Returns whether the program was terminated because its deadline passed. */
     boolean hasExpired() {
         return state.get(Slot.EXPIRED) != 0;
     }
 
-    /** Waits a moment, and returns whether the supervisor has exited. */
+    /** Waits briefly, and returns whether the supervisor has exited. */
     boolean await() {
         return await(POLL_NS);
     }
 
-    /** How it ended. @return its exit code, or 128 and the signal that ended it */
+    /** Returns the program's exit code, or 128 plus the signal that killed it. */
     int exitCode() {
         return supervisor.exitValue();
     }
 
-    /** Passes a signal, named without SIG, to the program alone, which may want to stop its workers in order. */
+    /** Forwards a signal, named without SIG, only to the program, which may want to stop its workers in order. */
     void pass(final String signal) {
         state.addSignal(PassedSignals.NUMBERS.get(signal));
     }
 
-    /** Ends whatever is left of its process tree, and returns what that took. */
+    /** Terminates the rest of the process tree, and returns which signals that needed. */
     ProcessTree.Ending stop() {
         final long stoppedNs = System.nanoTime();
         state.set(Slot.STOP, 1);

@@ -9,9 +9,9 @@ import io.fencegate.client.session.lease.LeaseLoss;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A lease that is kept, and what has become of it.
+ * Renews a lease with a {@link LeaseKeeper}, and tracks whether it is confirmed or lost.
  *
- * <p>The command's thread.
+ * <p>Runs on the main thread.
  */
 final class KeptLease implements LeaseListener {
     private final Terminal terminal;
@@ -21,7 +21,7 @@ final class KeptLease implements LeaseListener {
     private boolean isRenewed;
     private boolean isUnconfirmed;
 
-    /** Keeps a lease from now on. */
+    /** Starts renewing the lease. */
     KeptLease(final FencegateClient client, final Lease lease, final Terminal terminal) {
         this.terminal = terminal;
         this.keeper = client.keep(lease, this);
@@ -40,7 +40,7 @@ final class KeptLease implements LeaseListener {
 
     @Override
     public void onDanger(final Lease lease, final long remainingNs) {
-        // Whoever waits for the terminal does not renew the lease.
+        // Blocking on the terminal would delay the renewal.
         terminal.sayAside("the lease may expire soon: resource=" + lease.resource() + " remainingMs="
                 + TimeUnit.NANOSECONDS.toMillis(remainingNs)
                 + "; the sequencer has not confirmed the renewal, retrying");
@@ -60,17 +60,17 @@ final class KeptLease implements LeaseListener {
         return keeper;
     }
 
-    /** Whether it was renewed since it is kept, and is confirmed still. */
+    /** Returns whether the keeper has renewed the lease at least once, and it is still confirmed. */
     boolean isFresh() {
         return isRenewed && keeper.isConfirmed();
     }
 
-    /** Whether its whole time to live has gone by without a confirmation. */
+    /** Returns whether a whole TTL has passed without a confirmation. */
     boolean isUnconfirmed() {
         return isUnconfirmed;
     }
 
-    /** Until when it is confirmed, as a time of {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} until which the lease is confirmed. */
     long deadlineNs() {
         return deadlineNs;
     }
@@ -79,7 +79,7 @@ final class KeptLease implements LeaseListener {
         return loss != null;
     }
 
-    /** How it was lost. @return null as long as it is not known to be */
+    /** Returns how the lease was lost, or null if no loss is known. */
     LeaseLoss loss() {
         return loss;
     }

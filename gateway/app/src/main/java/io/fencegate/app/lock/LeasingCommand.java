@@ -17,10 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * A command that begins with a wait for a lease. A signal ends the wait in good order: nobody who is gone stands in the
- * queue, or holds a lease that nobody knows of.
+ * The base of commands that first acquire a lease. A signal cancels the wait and releases a lease that was just
+ * granted, so that an exited command neither stays in the queue nor holds the lease.
  *
- * <p>The command's thread.
+ * <p>Runs on the main thread.
  */
 abstract class LeasingCommand extends CallCommand {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -84,7 +84,7 @@ abstract class LeasingCommand extends CallCommand {
         try {
             client.release(lease.grant());
         } catch (final LeaseLostException ended) {
-            // Then there is nothing to release.
+            // The lease has already ended.
             return;
         } catch (final FencegateException unanswered) {
             sayUnreleased(unanswered);
@@ -95,20 +95,13 @@ abstract class LeasingCommand extends CallCommand {
         terminal().say("could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
     }
 
-    /**
-     * Goes on with the lease.
-     *
-     * @param client that holds it
-     * @param lease as granted
-     * @param signals that came, and come
-     * @return exit code of the process
-     */
+    /** Runs the rest of the command with the granted lease, and returns the exit code. */
     abstract int onGranted(FencegateClient client, Lease lease, PassedSignals signals);
 
-    /** What a signal kept from happening, for people. @return as in "ended by a signal before …" */
+    /** Returns the end of the message "interrupted by a signal before …". */
     abstract String purpose();
 
-    /** Tells the place in the queue meanwhile. */
+    /** Acquires the lease, and shows the queue position while waiting. */
     private Lease acquire(final FencegateClient client, final PassedSignals signals) {
         final long askedNs = System.nanoTime();
         final PendingLease pending = client.offerAcquire(name, timeToLive, patience);
@@ -139,17 +132,16 @@ abstract class LeasingCommand extends CallCommand {
         return signals.exitCode();
     }
 
-    /** The resource. @return its name */
+    /** Returns the resource's name. */
     final String name() {
         return name;
     }
 
-    /** How long the lease runs. @return as given */
+    /** Returns the TTL as the user wrote it. */
     final String ttl() {
         return ttl;
     }
 
-    /** How long the lease runs. @return its time to live */
     final Duration timeToLive() {
         return timeToLive;
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lock NAME -- CMD ARGS…}: runs a program while the lease is held. */
+/** {@code fencegate lock}: runs a program while holding a lease. */
 @Command(
         name = "lock",
         customSynopsis = "fencegate lock NAME [OPTIONS] -- CMD [ARGS...]",
@@ -67,7 +67,7 @@ public final class LockCommand extends LeasingCommand {
     /** With these, no write of CMD could ever succeed. */
     private static final Set<Verdict> MISCONFIGURED = Set.of(Verdict.WRONG_PARTITION, Verdict.WRONG_ISSUER);
 
-    /** CMD does without a gateway that takes longer to answer: it may have nothing to write there. */
+    /** How long to wait for the gateway before starting CMD anyway. CMD may have nothing to write. */
     private static final long GATEWAY_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -89,11 +89,6 @@ public final class LockCommand extends LeasingCommand {
     /** Null without a gateway. */
     private FencePin pin;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public LockCommand(final Terminal terminal) {
         super(terminal, Side.BOTH);
     }
@@ -131,8 +126,8 @@ public final class LockCommand extends LeasingCommand {
     }
 
     /**
-     * Where a gateway is known, CMD is going to write there with the ticket. If a grant from another life of the sequencer
-     * fences it, the lease is healed before CMD learns of it.
+     * Starts renewing the lease, and opens the resource at the configured gateway. If a grant from an earlier
+     * incarnation of the sequencer fences it, the lease is healed before CMD gets the ticket.
      */
     private KeptLease keepOpened(final FencegateClient client, final Lease lease, final PassedSignals signals) {
         KeptLease kept = new KeptLease(client, lease, terminal());
@@ -206,8 +201,8 @@ public final class LockCommand extends LeasingCommand {
     }
 
     /**
-     * CMD starts under a lease that was confirmed less than its time to live ago: a keeper renews it at once. A lease that
-     * was got so slowly that it is unconfirmed already may be confirmed yet.
+     * Waits for the keeper's first renewal, so that CMD starts under a lease that was confirmed within its TTL. A lease
+     * that was granted too slowly to count as confirmed can still be confirmed by that renewal.
      */
     private void awaitConfirmation(final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
         final long askedNs = System.nanoTime();
@@ -301,7 +296,7 @@ public final class LockCommand extends LeasingCommand {
         }
     }
 
-    /** A release that is not answered does no harm: the lease ends with its time. */
+    /** A release without a response is harmless, because the lease expires. */
     private void release(final FencegateClient client, final KeptLease kept) {
         if (!kept.keeper().isKeeping()) {
             return;

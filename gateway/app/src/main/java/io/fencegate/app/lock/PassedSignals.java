@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Signals that are meant for the guarded process. Before it runs, and where there is none, the first one ends the wait for
- * the lease, and the second one this process.
+ * Forwards signals to the user's program. While no program runs, the first signal cancels the wait for the lease, and
+ * the second ends this process.
  *
- * <p>Signals come on threads of the JVM; the rest is the command's thread.
+ * <p>Signals arrive on JVM threads; everything else runs on the main thread.
  */
 final class PassedSignals {
     static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
@@ -21,28 +21,24 @@ final class PassedSignals {
     private String first;
     private volatile GuardedProcess target;
 
-    /** Signals that nobody sends yet. */
+    /** Creates a forwarder without installing signal handlers. */
     PassedSignals() {}
 
-    /**
-     * Answers SIGINT, SIGTERM and SIGHUP from now on.
-     *
-     * @return the signals
-     */
+    /** Creates a forwarder that handles SIGINT, SIGTERM and SIGHUP from now on. */
     static PassedSignals begin() {
         final PassedSignals signals = new PassedSignals();
         NUMBERS.keySet().forEach(name -> Signals.handle(name, () -> signals.onSignal(name)));
         return signals;
     }
 
-    /** Whether a signal came. @return true from the first one on */
+    /** Returns whether any signal has arrived. */
     boolean isAny() {
         synchronized (lock) {
             return first != null;
         }
     }
 
-    /** The first signal. @return as a shell tells it: 128 and its number */
+    /** Returns 128 plus the number of the first signal, as a shell does. */
     int exitCode() {
         synchronized (lock) {
             return SIGNAL_BASE + NUMBERS.get(first);
@@ -50,11 +46,10 @@ final class PassedSignals {
     }
 
     /**
-     * Starts the process to which signals are passed on from now on. A signal comes before it, and it is not started, or
-     * to it: one that comes while it is started waits until it runs.
+     * Starts the process to which signals are forwarded. A signal that arrives during the start is forwarded
+     * afterwards.
      *
-     * @param start starts it
-     * @return the process, or null if a signal came before
+     * @return the process, or null if a signal arrived earlier and nothing was started
      */
     GuardedProcess start(final Supplier<GuardedProcess> start) {
         synchronized (lock) {
@@ -65,13 +60,9 @@ final class PassedSignals {
         }
     }
 
-    /**
-     * A signal came.
-     *
-     * @param name without SIG
-     */
+    /** Handles a signal, named without SIG. */
     void onSignal(final String name) {
-        // Who did not run when it came was not of our group yet, and has not got it from the terminal.
+        // A program that was not running yet was not in the process group, and got no signal from the terminal.
         final boolean wasRunning = target != null;
         final boolean isImpatient;
         synchronized (lock) {
@@ -82,14 +73,14 @@ final class PassedSignals {
             }
         }
         if (isImpatient) {
-            // What was waited for comes too slowly to be given up in good order. The driver's folder goes all the same.
+            // Cancelling takes too long for the user. A shutdown hook still removes the driver's directory.
             Runtime.getRuntime().exit(SIGNAL_BASE + NUMBERS.get(name));
         }
     }
 
     /**
-     * Whether the terminal itself has sent this signal to every process of our group, the guarded one included: Ctrl-C
-     * must not reach it twice, since many programs take the second one for impatience.
+     * Returns whether this process is in the terminal's foreground group, where Ctrl-C reaches the program directly. It
+     * must not get SIGINT twice, because many programs abort on the second one.
      */
     private static boolean isSentToAll() {
         try {

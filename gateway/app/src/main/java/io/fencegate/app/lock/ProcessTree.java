@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>One thread.
  */
 final class ProcessTree implements AutoCloseable {
-    /** What it took to end a tree. */
+    /** The result of terminating a tree. */
     enum Ending {
         /** Nothing was running. */
         EMPTY,
@@ -35,7 +35,7 @@ final class ProcessTree implements AutoCloseable {
         Process start() throws IOException;
     }
 
-    /** Longer than the kernel needs, unless a process hangs in a device. */
+    /** Longer than the kernel needs, unless a process hangs in I/O. */
     static final long KILL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The process between {@code lock} and CMD. It ends CMD's process tree when CMD exits, when {@code lock} asks for it or dies,
- * and when the lease runs out because {@code lock} is paused. It exits with CMD's exit code.
+ * The process between {@code lock} and CMD. It terminates CMD's process tree when CMD exits, when {@code lock} requests
+ * it or dies, and when the lease expires because {@code lock} is paused. It exits with CMD's exit code.
  *
- * <p>The main thread of its own JVM.
+ * <p>Runs on the main thread of its own JVM.
  */
 final class Supervisor {
-    /** Meant for {@code lock} or CMD: an agent or a second collector would keep this JVM from starting. */
+    /** Removed, because an agent or a second collector meant for {@code lock} or CMD would break this JVM's start. */
     private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private static final long POLL_MS = 20;
@@ -35,7 +35,7 @@ final class Supervisor {
         this.graceNs = graceNs;
     }
 
-    /** Describes a supervisor for the command in a state, as a child of the calling process. */
+    /** Returns a builder for a supervisor process, as the caller's child, that runs the command stored in the state. */
     static ProcessBuilder builder(final SupervisorState state, final long graceNs) {
         final List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

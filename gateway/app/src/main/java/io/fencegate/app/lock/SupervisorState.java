@@ -18,17 +18,17 @@ import java.nio.file.StandardOpenOption;
  * <p>Any thread.
  */
 final class SupervisorState {
-    /** One 64-bit value each, 0 at first. */
+    /** The shared 64-bit values, each initially 0. */
     enum Slot {
         /** Until when the lease is confirmed, on the monotonic clock that both processes read. */
         DEADLINE_NS,
-        /** Set when {@code lock} wants the tree ended. */
+        /** Set when {@code lock} wants the tree terminated. */
         STOP,
-        /** Signals to pass to CMD, one bit per signal number. */
+        /** Signals to forward to CMD, one bit per signal number. */
         SIGNALS,
         /** Set when the supervisor saw the deadline pass. */
         EXPIRED,
-        /** One more than the ordinal of the tree's ending, once the supervisor is done. */
+        /** One more than the ordinal of the {@link ProcessTree.Ending}, once the supervisor is done. */
         ENDING
     }
 

@@ -4,39 +4,29 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 
 /**
- * A process that does what it is told: a client, or a storage.
+ * A child process that executes requests, such as a demo client or storage.
  *
- * @param process that it runs in
- * @param ready what it said when it was
+ * @param process the process
+ * @param ready the message with which it reported that it is ready
  */
 public record Actor(ChildProcess process, Facts ready) {
     private static final long ANSWER_TIMEOUT_MS = 45_000;
 
-    /**
-     * Tells it what to do; it may be stopped at the moment, and does it later.
-     *
-     * @param order to do
-     */
+    /** Sends a request without waiting. A paused process executes it when it resumes. */
     public void tell(final Facts order) {
         process.send(order.toString());
     }
 
-    /**
-     * Waits for what became of the oldest order that has no answer yet.
-     *
-     * @return the answer
-     */
+    /** Waits for the response to the oldest outstanding request. */
     public Facts await() {
         return Facts.parse(process.await(ANSWER_TIMEOUT_MS));
     }
 
     /**
-     * Tells it what to do and waits until it is done.
+     * Sends a request and waits for its response.
      *
-     * @param order to do
-     * @param word of the answer that the story needs
-     * @return the answer
-     * @throws CommandException VIOLATION if it answers with another word
+     * @param word the expected type of the response
+     * @throws CommandException VIOLATION if the response has another type
      */
     public Facts demand(final Facts order, final String word) {
         tell(order);

@@ -21,11 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * A process that this one started: a JVM of its own with the flags of this one. It is told what to do by lines on its
- * standard input and tells what became of it by lines on its standard output; what it says on standard error goes to a
- * file. It ends when its standard input ends, so that it does not outlive this process, however this one ends.
+ * A child process, by default a JVM with this one's flags. It reads requests from standard input and writes responses
+ * to standard output, one per line. Its standard error goes to a log file. It must exit when its standard input ends,
+ * so that it never outlives this process.
  *
- * <p>One thread; {@link #kill} and {@link #close} also from a shutdown hook.
+ * <p>Not thread-safe, but a shutdown hook may call {@link #kill} and {@link #close}.
  */
 public final class ChildProcess implements AutoCloseable {
     private static final long END_TIMEOUT_SECONDS = 5;
@@ -49,26 +49,17 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a process.
+     * Starts a JVM with this one's flags, without waiting until it is ready.
      *
-     * @param name that its starter calls it
-     * @param directory for its log
-     * @param main class and arguments
-     * @return the process, which may not be ready yet
+     * @param name the name of the process and of its log
+     * @param directory the directory for the log
+     * @param main the main class and its arguments
      */
     public static ChildProcess start(final String name, final Path directory, final List<String> main) {
         return start(name, directory, flags(), main);
     }
 
-    /**
-     * Starts a process with flags of its own.
-     *
-     * @param name that its starter calls it
-     * @param directory for its log
-     * @param flags of its JVM
-     * @param main class and arguments
-     * @return the process, which may not be ready yet
-     */
+    /** Like {@link #start(String, Path, List)}, with the given JVM flags. */
     public static ChildProcess start(
             final String name, final Path directory, final List<String> flags, final List<String> main) {
         final List<String> command = new ArrayList<>();
@@ -80,14 +71,7 @@ public final class ChildProcess implements AutoCloseable {
         return startCommand(name, directory, command);
     }
 
-    /**
-     * Starts any program.
-     *
-     * @param name the name of the process and of its log
-     * @param directory the directory for the log
-     * @param command the program and its arguments
-     * @return the process, which may not be ready yet
-     */
+    /** Like {@link #start(String, Path, List)}, for any program and its arguments. */
     public static ChildProcess startCommand(final String name, final Path directory, final List<String> command) {
         try {
             final Path log = Files.createDirectories(directory).resolve(name + ".log");
@@ -101,11 +85,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Flags of this JVM, but for agents: a debugger's or a test's belongs to one process.
-     *
-     * @return as they were given to it
-     */
+    /** Returns this JVM's flags, except for agents, such as a debugger's, which belong to one process. */
     public static List<String> flags() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> !flag.startsWith("-agentlib")
@@ -114,29 +94,15 @@ public final class ChildProcess implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * What its starter calls it.
-     *
-     * @return the name
-     */
     public String name() {
         return name;
     }
 
-    /**
-     * Number of this process.
-     *
-     * @return its pid
-     */
     public long pid() {
         return process.pid();
     }
 
-    /**
-     * Tells the process what to do.
-     *
-     * @param line without a line feed; kept by the system until the process reads it, also while it is stopped
-     */
+    /** Writes a line to the process's standard input. The pipe buffers it while the process is paused. */
     public void send(final String line) {
         try {
             input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
@@ -147,11 +113,9 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Waits for the next line that the process says.
+     * Waits for the next line of output.
      *
-     * @param timeoutMs longest wait in milliseconds
-     * @return the line
-     * @throws CommandException NOT_REACHABLE if it ended or said nothing
+     * @throws CommandException NOT_REACHABLE if the process has exited, or the timeout passes
      */
     public String await(final long timeoutMs) {
         try {
@@ -171,38 +135,25 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * The next line, if the process has said one that was not read yet.
+     * Returns the next unread line of output, or null if there is none.
      *
-     * @return the line; null if there is none
-     * @throws CommandException NOT_REACHABLE if it ended
+     * @throws CommandException NOT_REACHABLE if the process has exited
      */
     public String poll() {
         return lines.isEmpty() ? null : await(0);
     }
 
-    /**
-     * Whether the process runs, or stands still.
-     *
-     * @return false once it has ended
-     */
+    /** Returns whether the process exists; it may be paused. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /**
-     * Returns the exit code of a process that has ended.
-     *
-     * @return the exit code
-     */
+    /** Returns the exit code of a process that has exited. */
     public int exitCode() {
         return process.exitValue();
     }
 
-    /**
-     * Time of the processor's cores that the process has used.
-     *
-     * @return in nanoseconds, by the system's account; 0 if it has ended
-     */
+    /** Returns the CPU time that the process has used, or 0 if it has exited. */
     public long cpuTimeNs() {
         return process.toHandle()
                 .info()
@@ -211,7 +162,7 @@ public final class ChildProcess implements AutoCloseable {
                 .orElse(0L);
     }
 
-    /** Stops the process where it stands, as a long garbage collection would; returns when all its threads stand still. */
+    /** Pauses the process with SIGSTOP, as a long garbage collection would, and waits until all its threads stop. */
     public void suspend() {
         signal("STOP");
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_TIMEOUT_SECONDS);
@@ -223,7 +174,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** The signal is only sent when kill returns; a thread on a busy core may run on for a while. */
+    /** When kill returns, the signal is only sent; a thread on a busy core may still be running. */
     private boolean isStopped() {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid()), "task"))) {
             return threads.allMatch(ChildProcess::isThreadStopped);
@@ -235,25 +186,25 @@ public final class ChildProcess implements AutoCloseable {
     private static boolean isThreadStopped(final Path thread) {
         try {
             final String stat = Files.readString(thread.resolve("stat"));
-            // The state follows the name, which stands in brackets and may hold anything.
+            // The state follows the name, which is in parentheses and may contain any character.
             return stat.charAt(stat.lastIndexOf(')') + 2) == 'T';
         } catch (final IOException ended) {
             return true;
         }
     }
 
-    /** Lets the process go on. */
+    /** Resumes the process with SIGCONT. */
     public void resume() {
         signal("CONT");
     }
 
-    /** kill -9: the process gets no chance to do anything more. */
+    /** Kills the process with SIGKILL, and waits for it to exit. */
     public void kill() {
         process.destroyForcibly();
         awaitEnd();
     }
 
-    /** Asks the process to end, also one that stands still, and makes it. */
+    /** Sends SIGTERM, resumes the process in case it is paused, and kills it if it does not exit in time. */
     @Override
     public void close() {
         process.destroy();

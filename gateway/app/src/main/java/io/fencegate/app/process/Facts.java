@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one process tells another on one line: {@code word name=value name=value}, the values in Base64.
+ * A one-line message between processes: {@code type name=value name=value}, with the values in Base64.
  *
  * <p>Not thread-safe.
  */
@@ -18,22 +18,12 @@ public final class Facts {
         this.word = word;
     }
 
-    /**
-     * Begins a line.
-     *
-     * @param word that says what it is about
-     * @return facts without values
-     */
+    /** Creates a message without fields. */
     public static Facts of(final String word) {
         return new Facts(word);
     }
 
-    /**
-     * Reads a line.
-     *
-     * @param line as {@link #toString} wrote it
-     * @return its facts
-     */
+    /** Parses the output of {@link #toString}. */
     public static Facts parse(final String line) {
         final String[] parts = line.split(" ");
         final Facts facts = new Facts(parts[0]);
@@ -45,52 +35,27 @@ public final class Facts {
         return facts;
     }
 
-    /**
-     * Adds a value.
-     *
-     * @param name of the value, without a blank
-     * @param value which is told as text
-     * @return this
-     */
+    /** Adds a field as text, and returns this. The name must not contain a space. */
     public Facts with(final String name, final Object value) {
         values.put(name, String.valueOf(value));
         return this;
     }
 
-    /**
-     * What the line is about.
-     *
-     * @return the word
-     */
     public String word() {
         return word;
     }
 
-    /**
-     * A value.
-     *
-     * @param name of the value
-     * @return as text; null if there is none of that name
-     */
+    /** Returns a field's text, or null if there is no such field. */
     public String text(final String name) {
         return values.get(name);
     }
 
-    /**
-     * A value.
-     *
-     * @param name of the value, which is there
-     * @return as a number
-     */
+    /** Returns an existing field as a number. */
     public long number(final String name) {
         return Long.parseLong(values.get(name));
     }
 
-    /**
-     * The line for people.
-     *
-     * @return with the values as they are
-     */
+    /** Formats the message for people, without encoding its values. */
     public String describe() {
         final StringBuilder text = new StringBuilder(word);
         values.forEach(

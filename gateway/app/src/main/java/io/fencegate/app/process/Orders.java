@@ -10,9 +10,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a process is told to do, line by line, by the one that started it.
+ * Reads the requests that a parent process sends to this one's standard input.
  *
- * <p>A thread of its own reads; one other thread takes.
+ * <p>A thread of its own reads the input, and one other thread takes the requests.
  */
 public final class Orders {
     private static final String END = "\0";
@@ -22,12 +22,7 @@ public final class Orders {
 
     private Orders() {}
 
-    /**
-     * Begins to read.
-     *
-     * @param in standard input of this process
-     * @return the orders
-     */
+    /** Starts reading. */
     public static Orders of(final InputStream in) {
         final Orders orders = new Orders();
         final Thread reader = new Thread(() -> orders.read(in), "input");
@@ -37,11 +32,9 @@ public final class Orders {
     }
 
     /**
-     * Waits for the next order.
+     * Returns the next request, or null if the timeout passes or the input has ended.
      *
-     * @param timeoutMs longest wait in milliseconds; 0: does not wait
-     * @return the order; null if there is none yet, or the end has come
-     * @throws InterruptedException if the process is to end
+     * @param timeoutMs 0 to return without waiting
      */
     public Facts take(final long timeoutMs) throws InterruptedException {
         final String line = timeoutMs == 0 ? lines.poll() : lines.poll(timeoutMs, TimeUnit.MILLISECONDS);
@@ -52,11 +45,7 @@ public final class Orders {
         return line == null ? null : Facts.parse(line);
     }
 
-    /**
-     * Whether the end was taken: nothing more is ordered, and the process is to end.
-     *
-     * @return true from then on
-     */
+    /** Returns whether {@link #take} has reached the end of the input, after which the process should exit. */
     public boolean hasEnded() {
         return ended;
     }

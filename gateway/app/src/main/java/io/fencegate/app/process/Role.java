@@ -3,18 +3,13 @@ package io.fencegate.app.process;
 import io.fencegate.app.config.Setting;
 
 /**
- * A running role of the system: sequencer, driver or gateway.
+ * A child process that runs a sequencer, media driver or gateway.
  *
- * @param process that it runs in
- * @param ready the line with which it said how to reach it
+ * @param process the process
+ * @param ready its READY line, which has the client settings that reach it
  */
 public record Role(ChildProcess process, String ready) {
-    /**
-     * How to reach it.
-     *
-     * @param setting of a client
-     * @return its value
-     */
+    /** Returns the value of a client setting in the READY line. */
     public String endpoint(final Setting<?> setting) {
         for (final String part : ready.split(" ")) {
             if (part.startsWith(setting.name() + "=")) {

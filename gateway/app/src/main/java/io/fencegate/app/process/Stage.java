@@ -12,10 +12,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
- * Where a system of several processes runs for a while: a folder, and the processes in it. None of them outlives the
- * stage, however it ends.
+ * A temporary deployment on this host: a directory, and the child processes that run in it. No process outlives it.
  *
- * <p>One thread; a shutdown hook ends what is left.
+ * <p>Not thread-safe. A shutdown hook cleans up if it is not closed.
  */
 public final class Stage implements AutoCloseable {
     private static final String COMMAND_LINE = "io.fencegate.app.Fencegate";
@@ -36,11 +35,10 @@ public final class Stage implements AutoCloseable {
     }
 
     /**
-     * Opens a stage.
+     * Creates a deployment without processes.
      *
-     * @param keep folder that stays after the stage; null for one that goes
-     * @param prefix of the name of a folder that goes
-     * @return the stage
+     * @param keep a new or empty directory that is kept afterwards, or null for a temporary one
+     * @param prefix the prefix of the temporary directory's name
      */
     public static Stage open(final Path keep, final String prefix) {
         try {
@@ -62,33 +60,16 @@ public final class Stage implements AutoCloseable {
         }
     }
 
-    /**
-     * The folder of this stage.
-     *
-     * @return its path
-     */
     public Path directory() {
         return directory;
     }
 
-    /**
-     * Starts a role and waits until it is ready.
-     *
-     * @param name that its starter calls it
-     * @param args of its command
-     * @return the process
-     */
+    /** Starts a server with the given {@code fencegate} arguments, and waits until it is ready. */
     public Role startRole(final String name, final String... args) {
         return awaitRole(launchRole(name, args));
     }
 
-    /**
-     * Starts a role; it may not be ready yet.
-     *
-     * @param name that its starter calls it
-     * @param args of its command
-     * @return the process
-     */
+    /** Starts a server with the given {@code fencegate} arguments, without waiting until it is ready. */
     public ChildProcess launchRole(final String name, final String... args) {
         final List<String> main = new ArrayList<>(List.of(COMMAND_LINE));
         main.addAll(List.of(args));
@@ -96,23 +77,12 @@ public final class Stage implements AutoCloseable {
         return start(name, ChildProcess.flags(), main, roles);
     }
 
-    /**
-     * Waits until a role that was launched is ready.
-     *
-     * @param process of the role
-     * @return the role
-     */
+    /** Waits until a server from {@link #launchRole} is ready. */
     public Role awaitRole(final ChildProcess process) {
         return new Role(process, process.await(READY_TIMEOUT_MS));
     }
 
-    /**
-     * Starts a client or a storage and waits until it is ready.
-     *
-     * @param name that its starter calls it
-     * @param main class and arguments
-     * @return the process
-     */
+    /** Starts a worker with the given main class and arguments, and waits until it is ready. */
     public Actor startActor(final String name, final Class<?> main, final String... args) {
         final List<String> command = new ArrayList<>(List.of(main.getName()));
         command.addAll(List.of(args));
@@ -121,33 +91,26 @@ public final class Stage implements AutoCloseable {
     }
 
     /**
-     * Starts a process with flags of its own; it may not be ready yet.
+     * Starts a worker with its own JVM flags, without waiting until it is ready.
      *
-     * @param name that its starter calls it
-     * @param flags of its JVM
-     * @param main class and arguments
-     * @return the process
+     * @param main the main class and its arguments
      */
     public ChildProcess launchActor(final String name, final List<String> flags, final List<String> main) {
         return start(name, flags, main, actors);
     }
 
-    /**
-     * Removes another folder at the end, when no process uses it any more: what a killed one leaves behind.
-     *
-     * @param folder that may be missing
-     */
+    /** Registers a directory to remove after all processes have exited, such as one that a killed process leaves. */
     public void removeAtEnd(final Path folder) {
         leftovers.add(folder);
     }
 
-    /** Ends every process, and removes the folder unless it is to be kept. */
+    /** Stops every process, and removes the directory unless it is to be kept. */
     @Override
     public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException isEnding) {
-            // The hook clears the stage.
+            // The shutdown hook cleans up.
             return;
         }
         clear();
@@ -164,7 +127,7 @@ public final class Stage implements AutoCloseable {
         return process;
     }
 
-    /** Clients may be stopped and hold nothing that needs care; roles close in good order, last first. */
+    /** Kills the workers, which may be paused and have nothing to save, then closes the servers in reverse order. */
     private void clear() {
         cleared = true;
         actors.forEach(ChildProcess::kill);

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code credentials FILE [add|remove NAME]}: who may log in at sequencer and gateway. */
+/** {@code fencegate credentials}: lists, adds or removes principals in a credentials file. */
 @Command(
         name = "credentials",
         description = {
@@ -46,10 +46,10 @@ import picocli.CommandLine.Parameters;
                     + " to other users."
         })
 public final class CredentialsCommand implements Callable<Integer> {
-    /** How slow the first step of a login is, at the client: slow where somebody may have thought the secret up. */
+    /** Key derivation is slow for a secret that the user supplies, because it may be guessable. */
     private static final int ITERATIONS_OF_GIVEN = 65_536;
 
-    /** A secret that was drawn by lot can not be guessed, however fast one guesses. */
+    /** A random secret cannot be guessed at any speed. */
     private static final int ITERATIONS_OF_MADE = LoginVerifier.ITERATIONS_MIN;
 
     private static final int SECRET_BYTES = 24;
@@ -91,11 +91,6 @@ public final class CredentialsCommand implements Callable<Integer> {
     @Option(names = "--stdin", description = "Read the secret from standard input instead of generating one.")
     private boolean stdin;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public CredentialsCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

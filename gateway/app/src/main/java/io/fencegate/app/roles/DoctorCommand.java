@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code doctor}: checks the host. */
+/** {@code fencegate doctor}: checks this host against a tuning profile. */
 @Command(
         name = "doctor",
         description = {
@@ -45,11 +45,6 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private ConfigurationOptions options;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public DoctorCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
@@ -84,7 +79,7 @@ public final class DoctorCommand implements Callable<Integer> {
         return (failed ? ExitCode.REFUSED : ExitCode.DONE).code();
     }
 
-    /** The profile with the user's settings of threads and cores applied. */
+    /** Returns the profile with the user's thread and core settings applied. */
     private Profile effectiveProfile(final Configuration configuration) {
         final Profile profile = Profile.named(options.profileName(terminal));
         final Map<String, String> values = profile.values();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
-/** {@code driver}: moves messages. */
+/** {@code fencegate driver}: runs an Aeron media driver. */
 @Command(
         name = "driver",
         description = {
@@ -28,11 +28,6 @@ import picocli.CommandLine.Command;
                     + " shared memory, or directory in use; 5 internal error; 6 its shared memory was deleted."
         })
 public final class DriverCommand extends RoleCommand {
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public DriverCommand(final Terminal terminal) {
         super(terminal, "driver");
     }

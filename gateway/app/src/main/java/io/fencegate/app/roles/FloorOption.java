@@ -6,11 +6,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.journal.Floor;
 import picocli.CommandLine.Option;
 
-/**
- * {@code --floor}: an operator's word for fences that a gateway has forgotten.
- *
- * <p>One command's; its thread.
- */
+/** The {@code --floor} option: a token floor that replaces the fences which a gateway has lost. */
 final class FloorOption {
     @Option(
             names = "--floor",
@@ -21,7 +17,7 @@ final class FloorOption {
                     + " The floor is stored and never decreases.")
     private String token;
 
-    /** What was told. @return {@link Floor#UNTOLD} without the option */
+    /** Returns the token floor, or {@link Floor#UNTOLD} if the option was not given. */
     Floor floor(final Configuration configuration) {
         if (token == null) {
             return Floor.UNTOLD;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code gateway}: takes fenced writes. */
+/** {@code fencegate gateway}: runs a single gateway, or one member of a replicated gateway. */
 @Command(
         name = "gateway",
         description = {
@@ -53,11 +53,6 @@ public final class GatewayCommand extends RoleCommand {
     @Mixin
     private FloorOption floor;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public GatewayCommand(final Terminal terminal) {
         super(terminal, "gateway");
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code keygen FILE}: makes a key for the seals. */
+/** {@code fencegate keygen}: creates, adds or retires a seal key in a key file. */
 @Command(
         name = "keygen",
         description = {
@@ -52,11 +52,6 @@ public final class KeygenCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "Key file to create, or to change with --append or --retire.")
     private Path file;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public KeygenCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

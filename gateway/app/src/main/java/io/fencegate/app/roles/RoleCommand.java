@@ -23,10 +23,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * A command that serves until Ctrl-C or SIGTERM: launches its parts in order, says on one line of standard output that
- * it is ready and how to reach it, and closes its parts in reverse.
+ * The base of commands that run a server until Ctrl-C or SIGTERM. It launches the components in order, prints a READY
+ * line with their endpoints on standard output, and closes them in reverse order.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public abstract class RoleCommand implements Callable<Integer> {
     private static final long CHECK_INTERVAL_MS = 1000;
@@ -44,10 +44,9 @@ public abstract class RoleCommand implements Callable<Integer> {
     private boolean attached;
 
     /**
-     * The command.
+     * Creates the command.
      *
-     * @param terminal that it talks to
-     * @param role as it calls itself
+     * @param role its name in the READY line and the log
      */
     protected RoleCommand(final Terminal terminal, final String role) {
         this.terminal = terminal;
@@ -88,27 +87,16 @@ public abstract class RoleCommand implements Callable<Integer> {
     }
 
     /**
-     * Launches the parts of this role.
+     * Launches the server's components and adds them to {@code components}.
      *
-     * @param configuration frozen
-     * @param directory of the system
-     * @param assembly that closes what is added to it
-     * @return how to reach it
+     * @param directory the data directory
+     * @return the client settings that reach the server
      */
     protected abstract Endpoints launch(Configuration configuration, Path directory, Assembly assembly);
 
-    /**
-     * The command's own flags.
-     *
-     * @return text by name of the setting
-     */
+    /** Returns the command's own flags, by setting name. */
     protected abstract Map<String, String> flags();
 
-    /**
-     * The terminal.
-     *
-     * @return that which this command talks to
-     */
     protected final Terminal terminal() {
         return terminal;
     }

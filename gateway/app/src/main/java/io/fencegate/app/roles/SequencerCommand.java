@@ -18,7 +18,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code sequencer}: grants leases. */
+/** {@code fencegate sequencer}: runs all nodes of a sequencer, or one. */
 @Command(
         name = "sequencer",
         description = {
@@ -42,11 +42,6 @@ public final class SequencerCommand extends RoleCommand {
     @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
     private String nodes;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public SequencerCommand(final Terminal terminal) {
         super(terminal, "sequencer");
     }

@@ -23,35 +23,22 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The counters of a living media driver and of those who use it, mapped from the driver's file: reading them costs the
- * driver nothing, and it does not notice.
+ * Maps a running media driver's CnC file read-only, to read the counters of the driver and its clients without
+ * involving them.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class CountersFile implements AutoCloseable {
-    /** Told of each counter. */
+    /** Receives each counter. */
     @FunctionalInterface
     interface Visitor {
-        /**
-         * A counter.
-         *
-         * @param typeId what it counts
-         * @param key of the counter
-         * @param label for people
-         * @param value now
-         */
         void onCounter(int typeId, DirectBuffer key, String label, long value);
     }
 
-    /** Told of each kind of error. */
+    /** Receives each distinct error. */
     @FunctionalInterface
     interface ErrorVisitor {
-        /**
-         * An error.
-         *
-         * @param count how often it came
-         * @param error its type and message
-         */
+        /** Receives an error's type and message, and how often it occurred. */
         void onError(long count, String error);
     }
 
@@ -69,11 +56,9 @@ final class CountersFile implements AutoCloseable {
     }
 
     /**
-     * Maps the counters of a driver.
+     * Maps a driver's counters, or returns null if no driver is running in the directory.
      *
-     * @param aeronDirectory of the driver
-     * @return its counters, or null if no driver lives there
-     * @throws IOException if the file is there and cannot be read
+     * @throws IOException if the file exists and cannot be read
      */
     static CountersFile open(final Path aeronDirectory) throws IOException {
         final File file = aeronDirectory.resolve(CncFileDescriptor.CNC_FILE).toFile();
@@ -120,33 +105,24 @@ final class CountersFile implements AutoCloseable {
         return Heartbeat.isAlive(CncFileDescriptor.pid(metaData), commands::consumerHeartbeatTime);
     }
 
-    /** The driver's process. @return its id */
+    /** Returns the driver's process id. */
     long pid() {
         return pid;
     }
 
-    /**
-     * Reads all counters.
-     *
-     * @param visitor told of each
-     */
     void forEach(final Visitor visitor) {
         counters.forEach((counterId, typeId, key, label) ->
                 visitor.onCounter(typeId, key, label, counters.getCounterValue(counterId)));
     }
 
-    /**
-     * Reads the driver's log of distinct errors.
-     *
-     * @param visitor told of each
-     */
+    /** Reads the driver's distinct error log. */
     void forEachError(final ErrorVisitor visitor) {
         ErrorLogReader.read(
                 errors,
                 (count, firstTimestamp, lastTimestamp, exception) -> visitor.onError(count, firstLine(exception)));
     }
 
-    /** Type and message of an error, of all that was logged of it. */
+    /** Returns the first line of a logged stack trace, which has the error's type and message. */
     static String firstLine(final String error) {
         return error.lines().findFirst().orElse("");
     }
@@ -156,7 +132,7 @@ final class CountersFile implements AutoCloseable {
         BufferUtil.free(mapped);
     }
 
-    /** Returns a reader of the last counter of a type, which reads 0 if there is none. Valid until the close. */
+    /** Returns a reader of the last counter of a type, which reads 0 if there is none. Valid until this is closed. */
     LongSupplier counter(final int typeId) {
         final MutableInteger found = new MutableInteger(CountersReader.NULL_COUNTER_ID);
         counters.forEach((counterId, type, key, label) -> found.set(type == typeId ? counterId : found.get()));

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code fencegate health}. */
+/** {@code fencegate health}: checks that the servers on this host are ready. */
 @Command(
         name = "health",
         description = {
@@ -47,11 +47,6 @@ public final class HealthCommand implements Callable<Integer> {
     @Option(names = "--live", description = "Check only that they run, even if they do not serve yet.")
     private boolean isLiveEnough;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public HealthCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

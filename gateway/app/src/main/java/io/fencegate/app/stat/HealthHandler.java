@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Answers every path of the metrics port but {@code /metrics}. Thread-safe. */
+/** Serves every path of the metrics port except {@code /metrics}. Thread-safe. */
 final class HealthHandler implements HttpHandler {
     private static final Pattern PATH =
             Pattern.compile("/health(?:/(live|ready))?(?:/(" + String.join("|", HealthCheck.ROLES) + "))?/?");

@@ -18,11 +18,10 @@ final class Heartbeat {
     private Heartbeat() {}
 
     /**
-     * Answers at once if process and heartbeat agree. Otherwise it waits for the next heartbeat, up to the timeout: the
-     * process may be in another PID namespace, or the clock may have stepped.
+     * Returns at once if the process state and the heartbeat agree. Otherwise it waits for the next heartbeat, up to
+     * the timeout: the process may be in another PID namespace, or the clock may have stepped.
      *
-     * @param pid of the process
-     * @param heartbeatMs reads the time of its last heartbeat; not positive once it has closed
+     * @param heartbeatMs reads the time of the last heartbeat, which is not positive once the process has closed
      */
     static boolean isAlive(final long pid, final LongSupplier heartbeatMs) {
         final long lastMs = heartbeatMs.getAsLong();

@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Serves the counters of what runs here to Prometheus: each scrape reads the mapped files anew.
+ * Serves the counters of the local servers to Prometheus. Each scrape maps and reads their files again.
  *
- * <p>Made and closed by one thread; scrapes come on the server's own.
+ * <p>One thread starts and closes it; scrapes run on the HTTP server's threads.
  */
 final class MetricsServer implements AutoCloseable {
     private static final String PREFIX = "fencegate_";
@@ -36,12 +36,10 @@ final class MetricsServer implements AutoCloseable {
     }
 
     /**
-     * Begins to serve {@code /metrics} and {@code /health}.
+     * Starts serving {@code /metrics} and {@code /health}.
      *
-     * @param address to listen at; port 0: any free one
-     * @param check reads what runs, for each request
-     * @return the server
-     * @throws IOException if the address cannot be listened at
+     * @param address port 0 selects a free port
+     * @throws IOException if the address cannot be bound
      */
     static MetricsServer start(final InetSocketAddress address, final HealthCheck check) throws IOException {
         final PrometheusRegistry registry = new PrometheusRegistry();
@@ -57,7 +55,6 @@ final class MetricsServer implements AutoCloseable {
                 .buildAndStart());
     }
 
-    /** Where it listens. @return the port */
     int port() {
         return server.getPort();
     }

@@ -41,11 +41,9 @@ final class NodeCounters implements CountersFile.Visitor {
     }
 
     /**
-     * Reads them.
+     * Reads a node's counters.
      *
-     * @param aeronDirectory of the node's media driver, which bears its number
-     * @param counters in that directory
-     * @return what the node counts
+     * @param aeronDirectory the node's driver directory, whose name contains the node's number
      */
     static RoleStat read(final Path aeronDirectory, final CountersFile counters) {
         final String number = aeronDirectory.getFileName().toString().replaceAll(".*node(\\d).*", "$1");
@@ -80,7 +78,7 @@ final class NodeCounters implements CountersFile.Visitor {
             case AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID -> node.put("positionCommitted", value);
             case AeronCounters.CLUSTER_CLIENT_TIMEOUT_COUNT_TYPE_ID -> node.put("clientTimeouts", value);
             default -> {
-                // Of the driver below, or of the archive: not what this is about.
+                // Counters of the driver and the archive are not reported.
             }
         }
     }

@@ -10,21 +10,20 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
- * What one running role counts, at one moment: values by name, some of them in groups ({@code answers ACCEPTED}).
+ * A snapshot of one running server's counters, by name. Some are in groups, such as {@code answers ACCEPTED}.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class RoleStat {
-    /** Told of each number. */
+    /** Receives each numeric counter. */
     @FunctionalInterface
     interface NumberVisitor {
         /**
-         * A number.
+         * Receives one value.
          *
          * @param counter its name, or that of its group
          * @param member its name within the group, or empty
-         * @param value now
-         * @param isRising whether it only rises while the role runs
+         * @param isRising whether it never decreases while the server runs
          */
         void onNumber(String counter, String member, long value, boolean isRising);
     }
@@ -35,54 +34,35 @@ final class RoleStat {
     private final Set<String> rising = new HashSet<>();
 
     /**
-     * Nothing yet.
+     * Creates an empty snapshot.
      *
      * @param role driver, gateway or sequencer
-     * @param name of one of several of this role, or empty
+     * @param name the node, member or partition, or empty if the role has only one server
      */
     RoleStat(final String role, final String name) {
         this.role = role;
         this.name = name;
     }
 
-    /** What it is. @return driver, gateway or sequencer */
     String role() {
         return role;
     }
 
-    /** Which one it is. @return empty where there is one */
     String name() {
         return name;
     }
 
-    /**
-     * Puts a value.
-     *
-     * @param counter its name
-     * @param value a text, a whole number, or a list of texts
-     */
+    /** Sets a value, which is a string, a {@code Long} or a list of strings. */
     void put(final String counter, final Object value) {
         values.put(counter, value);
     }
 
-    /**
-     * Puts a value of a group.
-     *
-     * @param group its name
-     * @param counter name within the group
-     * @param value a whole number
-     */
+    /** Sets a value in a group. */
     void put(final String group, final String counter, final long value) {
         members(group).put(counter, value);
     }
 
-    /**
-     * Adds to a value of a group, where several have one name.
-     *
-     * @param group its name
-     * @param counter name within the group
-     * @param value a whole number
-     */
+    /** Adds to a value in a group, for counters that share a name. */
     void add(final String group, final String counter, final long value) {
         members(group).merge(counter, value, Long::sum);
     }
@@ -92,39 +72,23 @@ final class RoleStat {
         return (Map<String, Long>) values.computeIfAbsent(group, ignored -> new LinkedHashMap<String, Long>());
     }
 
-    /** From now on this counter, or group, counts as one that only rises while the role runs. */
+    /** Marks a counter or group as one that never decreases while the server runs. */
     void rises(final String counter) {
         rising.add(counter);
     }
 
-    /**
-     * A text or number.
-     *
-     * @param counter its name
-     * @return the value as text, or a dash where it is not told
-     */
+    /** Returns a value as text, or a dash if it is missing. */
     String text(final String counter) {
         final Object value = values.get(counter);
         return value == null ? "-" : value.toString();
     }
 
-    /**
-     * A number.
-     *
-     * @param counter its name
-     * @param fallback where it is not told
-     * @return the value
-     */
+    /** Returns a number, or the fallback if it is missing. */
     long number(final String counter, final long fallback) {
         return values.get(counter) instanceof Long value ? value : fallback;
     }
 
-    /**
-     * The members of a group on one line.
-     *
-     * @param group its name
-     * @return {@code name=value} of each, or a dash where there are none
-     */
+    /** Formats a group as {@code name=value} pairs on one line, or as a dash if it is empty. */
     String group(final String group) {
         final StringJoiner text = new StringJoiner(" ").setEmptyValue("-");
         if (values.get(group) instanceof Map<?, ?> members) {
@@ -134,10 +98,9 @@ final class RoleStat {
     }
 
     /**
-     * Everything, one line each.
+     * Returns the text of every value by name, with one entry for each member of a group.
      *
-     * @param zeros whether counters that stand at zero are told too
-     * @return text of the values by name, groups unfolded
+     * @param zeros whether to include counters that are zero
      */
     Map<String, String> lines(final boolean zeros) {
         final Map<String, String> lines = new LinkedHashMap<>();
@@ -157,11 +120,7 @@ final class RoleStat {
         return lines;
     }
 
-    /**
-     * Every number, one by one.
-     *
-     * @param visitor told of each
-     */
+    /** Visits every numeric counter. */
     void numbers(final NumberVisitor visitor) {
         values.forEach((counter, value) -> {
             if (value instanceof Map<?, ?> members) {
@@ -173,7 +132,7 @@ final class RoleStat {
         });
     }
 
-    /** What is told in words. @return texts by name; several of one name with commas between them */
+    /** Returns the non-numeric values by name, with lists joined by commas. */
     Map<String, String> texts() {
         final Map<String, String> texts = new LinkedHashMap<>();
         values.forEach((counter, value) -> {
@@ -190,7 +149,6 @@ final class RoleStat {
         return texts.stream().map(Object::toString).collect(Collectors.joining(","));
     }
 
-    /** Everything for programs. @return an object */
     JsonObject json() {
         final JsonObject json = new JsonObject().put("role", role);
         if (!name.isEmpty()) {

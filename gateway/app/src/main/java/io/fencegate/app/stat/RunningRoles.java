@@ -26,9 +26,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds the roles of a system that run on this machine, and reads what they count from their media drivers' files.
+ * Finds a data directory's servers that run on this host, and reads their counters from their media drivers' files.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class RunningRoles {
     private static final Set<SystemCounterDescriptor> DRIVER_LEVELS = EnumSet.of(
@@ -52,13 +52,7 @@ final class RunningRoles {
         this.nodes = nodes;
     }
 
-    /**
-     * The roles of a system.
-     *
-     * @param configuration that tells where drivers keep their files
-     * @param directory of the system
-     * @return where to look
-     */
+    /** Locates the driver directories that belong to a data directory, without reading any counters. */
     static RunningRoles of(final Configuration configuration, final Path directory) {
         final Path driver = configuration
                 .get(Settings.CLIENT_AERON_DIRECTORY)
@@ -82,9 +76,8 @@ final class RunningRoles {
     }
 
     /**
-     * Reads the counters of everything that lives.
+     * Reads the counters of every running driver, gateway and sequencer node.
      *
-     * @return driver, gateway and sequencer nodes, as far as they are there
      * @throws CommandException USAGE if a file cannot be read
      */
     List<RoleStat> read() {
@@ -109,9 +102,8 @@ final class RunningRoles {
     }
 
     /**
-     * Reads the counters of the sequencer's nodes.
+     * Reads the counters of the running sequencer nodes, in node order.
      *
-     * @return in the order of their numbers, as far as they live
      * @throws CommandException USAGE if a file cannot be read
      */
     List<RoleStat> readNodes() {
@@ -232,7 +224,7 @@ final class RunningRoles {
     private static void put(final RoleStat driver, final int code, final long value) {
         final SystemCounterDescriptor counter = SystemCounterDescriptor.get(code);
         if (counter == null) {
-            // Of a driver that counts more than the one that we know.
+            // A newer driver may have counters that this build does not know.
             driver.put("code" + code, value);
             return;
         }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stat}: live counters. */
+/** {@code fencegate stat}: prints live counters, or serves them to Prometheus. */
 @Command(
         name = "stat",
         description = {
@@ -64,11 +64,6 @@ public final class StatCommand implements Callable<Integer> {
                             + " them. HOST defaults to localhost.")
     private String metrics;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public StatCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of the commands that read counters: of which system, and how often. */
+/** The options of the commands that read counters: the data directory and settings, and the repeat interval. */
 final class StatOptions {
     @Mixin
     private OutputOptions output;
@@ -37,19 +37,17 @@ final class StatOptions {
             description = "Repeat at this interval (1s if TIME is omitted) until Ctrl-C.")
     private String interval;
 
-    /** Whether a program reads the output. @return true with --json */
     boolean json() {
         return output.json();
     }
 
     /**
-     * Reads and prints once, or again and again.
+     * Reads and prints the counters once, or repeatedly with {@code --watch}.
      *
-     * @param terminal that shows it
-     * @param reader what to read
-     * @param printer prints what was read, and tells the exit code if that was all
-     * @return exit code of the process
-     * @throws CommandException NOT_REACHABLE if nothing lives
+     * @param reader selects and reads the servers
+     * @param printer prints them, and returns the exit code for a single run
+     * @return the exit code
+     * @throws CommandException NOT_REACHABLE if no matching server is running
      */
     int run(
             final Terminal terminal,
@@ -77,13 +75,11 @@ final class StatOptions {
     }
 
     /**
-     * Serves to Prometheus until Ctrl-C, whatever runs meanwhile.
+     * Serves Prometheus metrics until Ctrl-C, whether or not any server is running.
      *
-     * @param terminal that hears where
-     * @param role to serve, or null for all
-     * @param address to listen at
-     * @return exit code of the process
-     * @throws CommandException USAGE if it cannot listen there, or reads are also to be printed
+     * @param role the role to report, or null for all
+     * @return the exit code
+     * @throws CommandException USAGE if the address cannot be bound, or an option for printing was given
      */
     int serve(final Terminal terminal, final String role, final InetSocketAddress address) {
         if (interval != null || output.json() || configuration.printOnly()) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code sequencer status}: how the nodes that run here are. */
+/** {@code fencegate sequencer status}: shows the state of the sequencer nodes on this host. */
 @Command(
         name = "status",
         description = {
@@ -35,11 +35,6 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private StatOptions options;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public StatusCommand(final Terminal terminal) {
         this.terminal = terminal;
     }

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Finds the servers whose files a data directory has. */
+/** Finds the servers that have files in a data directory. */
 final class StoredServers {
     private static final int NODES_MAX = 5;
 
     private StoredServers() {}
 
-    /** Returns each of them as gone. */
+    /** Returns each of them with the state {@code GONE}. */
     static List<RoleHealth> of(final Configuration configuration, final Path directory) {
         final List<RoleHealth> servers = new ArrayList<>();
         final int partitions = PartitionDirectories.countOf(directory);

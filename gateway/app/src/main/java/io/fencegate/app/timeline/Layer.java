@@ -89,7 +89,7 @@ final class Layer {
         return resource < resourcesKept ? resource : Names.OTHERS;
     }
 
-    /** The slot's lowest bits tell apart 36 years even at the finest resolution. */
+    /** The key holds only the slot's low bits, which cover 36 years even at the finest resolution. */
     private long key(final int lane, final int resource, final long timeNs) {
         return (long) (lane << NAME_BITS | resource) << SLOT_BITS | timeNs >> shift & (1L << SLOT_BITS) - 1;
     }

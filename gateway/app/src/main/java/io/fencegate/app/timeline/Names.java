@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Numbers the first so many distinct names from 1. All later ones share the number 0. */
+/** Numbers a limited count of distinct names from 1. All later ones share the number 0. */
 final class Names {
     static final int OTHERS = 0;
 
@@ -23,7 +23,7 @@ final class Names {
         return numberOf(name, countMax);
     }
 
-    /** Numbers a name that matters more, for which there are as many numbers again. */
+    /** Numbers a more important name, for which the limit is twice as high. */
     int reservedNumberOf(final String name) {
         return numberOf(name, 2 * countMax);
     }

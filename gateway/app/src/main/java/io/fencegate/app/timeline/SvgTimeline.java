@@ -186,7 +186,7 @@ final class SvgTimeline {
                 : name.substring(0, name.offsetByCodePoints(0, NAME_LENGTH_MAX - 1)) + "\u2026";
     }
 
-    /** XML has no way to write some characters. */
+    /** Escapes markup, and replaces the characters that XML cannot represent. */
     private static String escape(final String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")

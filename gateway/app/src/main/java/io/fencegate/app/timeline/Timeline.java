@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is drawn: bounded in size, whatever the journal's length. */
+/** The holders, tenures, writes and refusals to draw. Its size is bounded, whatever the journal's length. */
 final class Timeline {
     private static final int LANES_MAX = 400;
     private static final int LANES_ON_SCREEN = 12;

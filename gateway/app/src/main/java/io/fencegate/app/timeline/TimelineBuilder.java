@@ -61,7 +61,7 @@ final class TimelineBuilder implements RecordHandler {
         }
     }
 
-    /** Ends the tenures that still last. */
+    /** Ends the tenures that are still open. */
     void finish() {
         for (final Page page : pages.values()) {
             for (int slot = 0; slot < PAGE_LENGTH; slot++) {

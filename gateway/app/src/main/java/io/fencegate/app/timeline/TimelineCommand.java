@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code fencegate timeline}. */
+/** {@code fencegate timeline}: draws a journal's holders, writes and refusals as HTML or SVG. */
 @Command(
         name = "timeline",
         description = {
@@ -68,11 +68,6 @@ public final class TimelineCommand implements Callable<Integer> {
     @Option(names = "--resource", paramLabel = "NAME", description = "Draw only this resource.")
     private String resource;
 
-    /**
-     * Creates the command.
-     *
-     * @param terminal for its output
-     */
     public TimelineCommand(final Terminal terminal) {
         this.terminal = terminal;
     }
@@ -145,7 +140,7 @@ public final class TimelineCommand implements Callable<Integer> {
         }
     }
 
-    /** An earlier file of that name stays whole if this fails. */
+    /** Writes the file atomically, so that a failure leaves an earlier one intact. */
     private void write(final Timeline timeline, final boolean isSvg) {
         final Path draft = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + ".new");
