@@ -1,5 +1,5 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-    <!-- What a user unpacks. Modes are written out: those of the checkout depend on who made it. -->
+    <!-- The distribution archive. Modes are explicit, because those in a checkout depend on the umask. -->
     <id>distribution</id>
     <formats>
         <format>tar.gz</format>
@@ -53,7 +53,7 @@
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>
-        <!-- Made online only: a build without the network is without it. -->
+        <!-- The bill of materials, which an offline build does not generate. -->
         <fileSet>
             <directory>${project.build.directory}/distribution</directory>
             <outputDirectory>/</outputDirectory>

@@ -4,7 +4,7 @@
     <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
     <appender name="STDERR" class="io.fencegate.app.cli.LogAppender"/>
     <logger name="io.fencegate" level="INFO"/>
-    <!-- What Chronicle says about itself at start concerns nobody. -->
+    <!-- Suppresses Chronicle's start-up messages. -->
     <logger name="net.openhft" level="ERROR"/>
     <root level="WARN">
         <appender-ref ref="STDERR"/>
