@@ -85,7 +85,9 @@ enum RowFormat {
             row.append('\n');
         }
 
-        /** Whether a spreadsheet would evaluate or round the cell. A leading mark is doubled, so that it can be undone. */
+        /**
+         * Whether a spreadsheet would evaluate or round the cell. A leading mark is doubled, so that it can be undone.
+         */
         private boolean needsTextMark(final Column column, final String text) {
             if (column.isNumber() || text.isBlank()) {
                 return false;

@@ -8,7 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Splits a stream into lines in constant memory. A batch holds only lines that have already arrived, so iterating never blocks.
+ * Splits a stream into lines in constant memory. A batch holds only lines that have already arrived, so iterating never
+ * blocks.
  *
  * <p>One thread. The buffer that {@link #next()} returns is valid until the next call.
  */

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Formats the receipts of {@code write}, and holds them until {@link #flush()}, so that a slow reader of the output never
- * blocks the command while writes are under way.
+ * Formats the receipts of {@code write}, and holds them until {@link #flush()}, so that a slow reader of the output
+ * never blocks the command while writes are under way.
  *
  * <p>One thread.
  */

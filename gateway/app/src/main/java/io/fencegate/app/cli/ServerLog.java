@@ -9,8 +9,8 @@ import java.time.format.DateTimeFormatter;
 import org.slf4j.event.Level;
 
 /**
- * The log of a server process: one line on standard error for each event, with time and level. While no log is open, as in
- * client commands, messages are plain lines.
+ * The log of a server process: one line on standard error for each event, with time and level. While no log is open, as
+ * in client commands, messages are plain lines.
  *
  * <p>Thread-safe. A process has at most one open log.
  */

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Quotes, trailing comments and {@code ~} in values. A path that exists exactly as it is written is always taken literally,
- * because data may be stored under it.
+ * Quotes, trailing comments and {@code ~} in values. A path that exists exactly as it is written is always taken
+ * literally, because data may be stored under it.
  *
  * <p>Any thread; looks up whether files exist.
  */

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * {@code threads.mode=pinned}: puts the event loop on its core and every other thread of the process on the others. A thread
- * that starts later inherits the affinity of the one that starts it, and the event loop starts none.
+ * {@code threads.mode=pinned}: puts the event loop on its core and every other thread of the process on the others. A
+ * thread that starts later inherits the affinity of the one that starts it, and the event loop starts none.
  *
  * <p>The main thread.
  */

@@ -38,7 +38,9 @@ record NativeString(String latin1) {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Whether {@link ProcessBuilder} encodes {@link #toString} to these bytes. Its character set depends on the JDK. */
+    /**
+     * Whether {@link ProcessBuilder} encodes {@link #toString} to these bytes. Its character set depends on the JDK.
+     */
     boolean isText() {
         final String text = toString();
         return Arrays.equals(bytes(), text.getBytes(LOCALE)) && Arrays.equals(bytes(), text.getBytes());

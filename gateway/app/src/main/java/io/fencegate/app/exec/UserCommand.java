@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A program that the user named on the command line. It is started with the same argument bytes, and with the environment
- * that the launcher was called with.
+ * A program that the user named on the command line. It is started with the same argument bytes, and with the
+ * environment that the launcher was called with.
  *
  * <p>Immutable.
  */

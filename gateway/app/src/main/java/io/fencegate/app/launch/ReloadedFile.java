@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * A key or credentials file that a server reads again while it runs. A pipe is read only once, at the start: a second read
- * would find it empty, or block until somebody writes to it.
+ * A key or credentials file that a server reads again while it runs. A pipe is read only once, at the start: a second
+ * read would find it empty, or block until somebody writes to it.
  *
  * <p>Any thread.
  */

@@ -40,7 +40,9 @@ public final class SharedMemory {
     /** The space allowed for the log buffers of a few clients, or of a node's cluster traffic. */
     private static final long LOGS_LENGTH = 16 * MIB;
 
-    /** A file system below this size, such as a container's default of 64 MiB, is kept for the gateway and its clients. */
+    /**
+     * A file system below this size, such as a container's default of 64 MiB, is kept for the gateway and its clients.
+     */
     private static final long SMALL_LENGTH = 256 * MIB;
 
     private final Path parent;
@@ -135,7 +137,9 @@ public final class SharedMemory {
         return length > 0 && length < SMALL_LENGTH;
     }
 
-    /** Frees what killed clients left. On a small file system, lowers Aeron's defaults for the drivers of this process. */
+    /**
+     * Frees what killed clients left. On a small file system, lowers Aeron's defaults for the drivers of this process.
+     */
     private static void prepare(final Path place) {
         ClientDriverDirectories.reclaim(place);
         if (isSmall(place)) {

@@ -9,8 +9,8 @@ import com.kenai.jffi.Type;
 import java.util.Arrays;
 
 /**
- * The Linux process calls that the JDK lacks. They do nothing where native code cannot be loaded. Bound with jffi directly,
- * because JNR's code generation would delay every {@code lock}.
+ * The Linux process calls that the JDK lacks. They do nothing where native code cannot be loaded. Bound with jffi
+ * directly, because JNR's code generation would delay every {@code lock}.
  *
  * <p>Any thread.
  */

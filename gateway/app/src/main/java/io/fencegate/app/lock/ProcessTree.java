@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The processes that this process starts from now on, and all their descendants. While it is open this process is a child
- * subreaper, so no descendant can leave the tree, not even with a double fork or {@code setsid}.
+ * The processes that this process starts from now on, and all their descendants. While it is open this process is a
+ * child subreaper, so no descendant can leave the tree, not even with a double fork or {@code setsid}.
  *
  * <p>One thread.
  */

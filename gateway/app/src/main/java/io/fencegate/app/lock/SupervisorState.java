@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The memory that {@code lock} shares with its {@link Supervisor}. The standard streams belong to CMD, and neither process
- * may block when the other is paused. The slots are followed by CMD, encoded, whose bytes a JVM's command line would
- * not preserve.
+ * The memory that {@code lock} shares with its {@link Supervisor}. The standard streams belong to CMD, and neither
+ * process may block when the other is paused. The slots are followed by CMD, encoded, whose bytes a JVM's command line
+ * would not preserve.
  *
  * <p>Any thread.
  */

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Compares the servers that run with those that should. A server should run if the data directory has its files, or if an
- * earlier check saw it.
+ * Compares the servers that run with those that should. A server should run if the data directory has its files, or if
+ * an earlier check saw it.
  *
  * <p>Thread-safe.
  */

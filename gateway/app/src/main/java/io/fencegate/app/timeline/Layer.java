@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * A bounded set of items of one kind. Each stays separate while there is room. Then those of one holder and resource that start in the
- * same time slot are merged, and the slots double as needed. If few slots are left, resources are merged too.
+ * A bounded set of items of one kind. Each stays separate while there is room. Then those of one holder and resource
+ * that start in the same time slot are merged, and the slots double as needed. If few slots are left, resources are
+ * merged too.
  */
 final class Layer {
     private static final int NAME_BITS = 12;

@@ -25,7 +25,9 @@ final class Timeline {
         refusals = new Layer(refusalsMax);
     }
 
-    /** Returns the lanes that have an item, in the order of their first one. Among many, the refused ones come first. */
+    /**
+     * Returns the lanes that have an item, in the order of their first one. Among many, the refused ones come first.
+     */
     List<Integer> usedLanes() {
         final List<Integer> all = Stream.of(tenures, writes, refusals)
                 .flatMap(layer -> layer.items().stream())

@@ -13,7 +13,10 @@ import java.util.HexFormat;
 import java.util.function.Supplier;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** Turns records into a timeline. A tenure lasts from a fence to the next one of its resource: the journal has no releases. */
+/**
+ * Turns records into a timeline. A tenure lasts from a fence to the next one of its resource: the journal has no
+ * releases.
+ */
 final class TimelineBuilder implements RecordHandler {
     private static final int PAGE_LENGTH = 1024;
     private static final Supplier<String> NO_DETAIL = () -> "";
