@@ -1,21 +1,17 @@
 package io.fencegate.codecs;
 
-/**
- * The streams between a gateway and its clients.
- *
- * <p>Constants; any thread.
- */
+/** The IDs of the Aeron streams between a gateway and its clients. */
 public final class GatewayStreams {
-    /** Stream of the requests. */
+    /** Requests. */
     public static final int REQUESTS_ID = 2001;
 
-    /** Stream of the answers. */
+    /** Responses. */
     public static final int ANSWERS_ID = 2002;
 
-    /** Stream of the requests for replays. */
+    /** Replay requests. */
     public static final int REPLAYS_ID = 2003;
 
-    /** Stream of replayed records. */
+    /** Replayed records. */
     public static final int RECORDS_ID = 2004;
 
     private GatewayStreams() {}

@@ -13,15 +13,13 @@ import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.journal.WriteAcceptedEncoder;
 
 /**
- * The lengths of what the journal keeps, and the relations between them, checked when the class is loaded.
- *
- * <p>Constants; any thread.
+ * The lengths of the journal's records and entries. The relations between them are checked when the class is loaded.
  */
 public final class JournalLimits {
     /** Version of the directory's format that this build writes, and the only one that it reads. */
     public static final int FORMAT_VERSION = 2;
 
-    /** Length of the header of every message, in bytes: the block begins behind it. */
+    /** Length of the header that precedes every message's block, in bytes. */
     public static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
     /** Offset of the first byte that a message's checksum covers, in bytes. */
@@ -55,7 +53,7 @@ public final class JournalLimits {
     /** Longest record of a refusal, in bytes. */
     public static final int REFUSAL_LENGTH_MAX = HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH + NAMES_LENGTH_MAX;
 
-    /** Length of what begins a segment, in bytes. */
+    /** Length of a segment's header, in bytes. */
     public static final int SEGMENT_HEADER_LENGTH = HEADER_LENGTH + SegmentHeaderEncoder.BLOCK_LENGTH;
 
     /** Shortest entry of the fence log, in bytes. */
@@ -67,13 +65,13 @@ public final class JournalLimits {
             + NameEncodingDecoder.varDataEncodingOffset()
             + WireLimits.NAME_LENGTH_MAX;
 
-    /** Longest resource of a checkpoint, in bytes: one with the longest name. */
+    /** Longest resource entry of a checkpoint, in bytes: one with the longest name. */
     public static final int RESOURCE_LENGTH_MAX = HEADER_LENGTH
             + ResourceEntryEncoder.BLOCK_LENGTH
             + NameEncodingDecoder.varDataEncodingOffset()
             + WireLimits.NAME_LENGTH_MAX;
 
-    /** Entries of the fence log begin on multiples of this, in bytes. */
+    /** Alignment of the fence log's entries, in bytes. */
     public static final int ENTRY_ALIGNMENT = 8;
 
     static {

@@ -5,7 +5,7 @@ public final class ReplayModes {
     /** The replay ends with the last record accepted before the request. */
     public static final short UP_TO_NOW = 0;
 
-    /** The replay goes on with records that are accepted later. */
+    /** The replay continues with records that are accepted later. */
     public static final short FOLLOWING = 1;
 
     /** As {@link #FOLLOWING}, with {@code ReplayProgress} messages. Older gateways refuse it as malformed. */

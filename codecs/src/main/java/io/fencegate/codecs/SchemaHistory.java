@@ -12,11 +12,11 @@ import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * What each message of an SBE schema looked like in every version that is still read. The generated codecs know only the
- * newest layout; with this a decoder checks a message against the version in its header, exactly as the release that wrote it
- * did.
+ * The layout of each message of an SBE schema in every version that is still read. The generated codecs know only the
+ * newest layout. With this, a decoder checks a message against the version in its header, exactly as the release that
+ * wrote it did.
  *
- * <p>Whoever adds a field or a sequencer command raises the schema's version and adds a {@link Change} here.
+ * <p>When you add a field or a sequencer command, raise the schema's version and add a {@link Change} here.
  *
  * <p>Immutable; does not allocate.
  */
@@ -30,7 +30,10 @@ public final class SchemaHistory {
     /** The sequencer's snapshots. */
     public static final SchemaHistory SNAPSHOT = new SchemaHistory(2, SnapshotBeginEncoder.SCHEMA_VERSION);
 
-    /** The journal's records. Version 2 appended a label and a principal to fences and refusals; their blocks stayed. */
+    /**
+     * The journal's records. Version 2 appended a label and a principal to fences and refusals, without changing their
+     * blocks. Version 3 added the messages for reclaimed fences.
+     */
     public static final SchemaHistory JOURNAL = new SchemaHistory(
             0,
             SegmentHeaderEncoder.SCHEMA_VERSION,
@@ -44,9 +47,8 @@ public final class SchemaHistory {
     /**
      * A message that was added or extended.
      *
-     * @param templateId of the message
-     * @param version that changed it
-     * @param blockLengthBefore in the version before, or {@link #ABSENT}
+     * @param version the schema version that changed it
+     * @param blockLengthBefore its block length in the previous version, or {@link #ABSENT}
      */
     record Change(int templateId, int version, int blockLengthBefore) {}
 
@@ -61,23 +63,20 @@ public final class SchemaHistory {
         this.changes = changes;
     }
 
-    /** Whether this release reads a version. @param version from a message header @return false for a newer one */
+    /** Returns whether this release reads the version in a message header. */
     public boolean reads(final int version) {
         return version >= oldest && version <= newest;
     }
 
-    /** Agrees on a version. @param peerNewest the newest one of the other side @return the highest that both know */
+    /** Returns the highest version that both this release and a peer know. */
     public int negotiate(final int peerNewest) {
         return Math.min(peerNewest, newest);
     }
 
     /**
-     * The block length that a message must have.
+     * Returns the block length that a message with this template ID and version must have, or {@link #ABSENT}.
      *
-     * @param templateId from its header
-     * @param version from its header
      * @param newestLength the generated codec's {@code BLOCK_LENGTH}
-     * @return in bytes, or {@link #ABSENT}
      */
     public int blockLength(final int templateId, final int version, final int newestLength) {
         if (version == newest) {
@@ -92,10 +91,8 @@ public final class SchemaHistory {
     }
 
     /**
-     * The version that a sender puts into a header, so that older receivers still read the messages that did not change.
-     *
-     * @param templateId of the message
-     * @return the oldest version with the message's present layout
+     * Returns the oldest version that has a message's current layout. A sender puts it into the header, so that older
+     * receivers still read the messages that did not change.
      */
     public int versionOf(final int templateId) {
         int version = oldest;
@@ -107,7 +104,7 @@ public final class SchemaHistory {
         return version;
     }
 
-    /** Lowers the version in a header to {@link #versionOf}. @param message encoded at offset 0 */
+    /** Lowers the version in the header of a message at offset 0 to {@link #versionOf}. */
     public void stamp(final MutableDirectBuffer message) {
         final int templateId =
                 message.getShort(MessageHeaderEncoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);

@@ -4,13 +4,9 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 
-/**
- * The limits of every message, and the relations between them, checked when the class is loaded.
- *
- * <p>Constants; any thread.
- */
+/** The limits of wire messages. The relations between them are checked when the class is loaded. */
 public final class WireLimits {
-    /** Version of the wire schema that this build speaks. */
+    /** Version of the wire schema of this build. */
     public static final int PROTOCOL_VERSION = WriteEncoder.SCHEMA_VERSION;
 
     /** Shortest name of a resource, in bytes. */
@@ -26,7 +22,7 @@ public final class WireLimits {
     public static final int WRITE_FIXED_LENGTH =
             HEADER_LENGTH + WriteEncoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
 
-    /** Longest payload that any gateway takes, in bytes. */
+    /** Longest payload that any gateway accepts, in bytes. */
     public static final int PAYLOAD_LENGTH_MAX = 64 * 1024;
 
     /** Longest message, in bytes: the longest payload and room for the longest fixed part. */

@@ -1,13 +1,12 @@
 package io.fencegate.tuning;
 
 /**
- * The result of one check of the host. Immutable.
+ * The result of one host check. Immutable.
  *
- * @param check its short name, such as {@code socket-buffers}
- * @param health what to think of it
- * @param found the facts, as {@code name=value}
- * @param why what depends on it in this system
- * @param mend the command that mends it, empty if nothing is to be mended
+ * @param check the check's short name, such as {@code socket-buffers}
+ * @param found the observed values, as {@code name=value} pairs
+ * @param why why they matter to Fencegate
+ * @param mend the command that fixes the problem; empty if there is none
  */
 public record Finding(String check, Health health, String found, String why, String mend) {
     static Finding of(

@@ -1,11 +1,11 @@
 package io.fencegate.tuning;
 
-/** What the host check thinks of one thing. In rising order of concern. */
+/** The outcome of one host check, in increasing severity. */
 public enum Health {
-    /** As it should be. */
+    /** No problem was found. */
     OK,
-    /** It works, but slower, or less surely, than the profile promises. */
+    /** The profile works, but more slowly or less reliably than intended. */
     WARN,
-    /** The profile cannot work so. */
+    /** The profile cannot work on this host. */
     FAIL
 }

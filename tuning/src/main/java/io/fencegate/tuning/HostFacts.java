@@ -3,54 +3,36 @@ package io.fencegate.tuning;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What the checks want to know about this machine and this JVM: a port, so that tests can make up a host. */
+/** Reads the state of a machine and its JVM for the host checks. Tests substitute a fake host. */
 public interface HostFacts {
-    /** Processors that this process may use. @return at least 1 */
+    /** Returns the number of processors that this process may use. */
     int processors();
 
-    /**
-     * Reads a small file below {@code /proc} or {@code /sys}.
-     *
-     * @param path absolute
-     * @return its text without the space around it, or nothing if there is no such file or it cannot be read
-     */
+    /** Returns the stripped text of a small file below {@code /proc} or {@code /sys}; empty if it cannot be read. */
     Optional<String> text(String path);
 
-    /**
-     * The file system that holds a path, or would hold it once it is created.
-     *
-     * @param path of a file or directory, which need not exist
-     * @return type and space, or nothing if that cannot be told
-     */
+    /** Returns the file system that holds a path, or would hold it once it is created; empty if that is unknown. */
     Optional<Volume> volume(Path path);
 
-    /** Feature version of the JDK. @return such as 17 */
+    /** Returns the JDK's feature version, such as 17. */
     int jdkFeature();
 
     /**
-     * Whether code on the class path may look into a package of {@code java.base}.
+     * Returns whether code on the class path may access a package of {@code java.base}.
      *
-     * @param packageName such as {@code jdk.internal.misc}
-     * @param deeply true for private members by reflection ({@code --add-opens}), false for what is public
+     * @param deeply true for reflection on private members ({@code --add-opens}), false for public members
      *     ({@code --add-exports})
-     * @return whether it may
      */
     boolean reachable(String packageName, boolean deeply);
 
-    /**
-     * A system property of this JVM.
-     *
-     * @param name of the property
-     * @return its value, or nothing
-     */
+    /** Returns a system property of this JVM. */
     Optional<String> property(String name);
 
     /**
      * A mounted file system.
      *
      * @param type such as {@code ext4}
-     * @param totalBytes its size
-     * @param usableBytes what this process may still take
+     * @param usableBytes the free space that is available to this process
      */
     record Volume(String type, long totalBytes, long usableBytes) {}
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The machine and the JVM that this code runs on. Any thread. */
+/** The machine and the JVM that this code runs on. Thread-safe. */
 public final class LinuxHost implements HostFacts {
     private static final int TEXT_LENGTH_MAX = 64 * 1024;
     private static final long COMMAND_TIMEOUT_SECONDS = 3;
@@ -21,7 +21,7 @@ public final class LinuxHost implements HostFacts {
 
     @Override
     public Optional<String> text(final String path) {
-        // In one read: a file of /proc/sys tells its value to the first one only, and has no length to go by.
+        // A file in /proc/sys reports no length, and returns its value only to the first read.
         try (InputStream in = Files.newInputStream(Path.of(path))) {
             return Optional.of(new String(in.readNBytes(TEXT_LENGTH_MAX), StandardCharsets.UTF_8).strip());
         } catch (final IOException ignored) {

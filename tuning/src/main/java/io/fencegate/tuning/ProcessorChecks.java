@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Checks the processors: whether each thread that never sleeps has a core, how fast it runs, and how it tells time. */
+/**
+ * Checks the processors: a core for each spinning thread, the CPU quota, the frequency governor and the clock source.
+ */
 final class ProcessorChecks {
     private static final String SYSTEM = "/sys/devices/system/";
 
@@ -99,7 +101,9 @@ final class ProcessorChecks {
                         + " --cpuset-cpus)");
     }
 
-    /** Isolated cores run only threads that are pinned there, and the JVM does not count them. */
+    /**
+     * Counts the pinned, isolated cores outside this process's affinity mask, which the JVM's processor count omits.
+     */
     private int setApart(final Set<Integer> pinned, final Set<Integer> isolated) {
         final Set<Integer> apart = new TreeSet<>(pinned);
         apart.retainAll(isolated);
@@ -109,7 +113,7 @@ final class ProcessorChecks {
         return apart.size();
     }
 
-    /** The line if it spins, the gateway's only thread that may; sender, receiver and conductor of the driver if they do. */
+    /** Counts the spinning threads among the gateway's event loop and the driver's conductor, sender and receiver. */
     private int spinningThreads() {
         int threads = NEVER_SLEEPS.contains(settings.get("threads.idle")) ? 1 : 0;
         if ("DEDICATED".equals(settings.get("aeron.threading.mode"))) {

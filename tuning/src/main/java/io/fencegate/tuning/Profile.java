@@ -6,31 +6,28 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * A named set of settings for one kind of machine: defaults below everything that a user configures. Immutable.
+ * A named set of default settings for one kind of machine. Anything that a user configures overrides it. Immutable.
  *
- * @param name of the profile
  * @param settings in the order of the file {@code tuning/profiles/NAME/fencegate.properties}
  * @param jvmArguments from {@code tuning/profiles/NAME/jvm.args}, which the launcher gives to the JVM
  */
 public record Profile(String name, List<Setting> settings, List<String> jvmArguments) {
-    /** The profile where none is named. */
+    /** The profile that is used when none is named. */
     public static final String DEFAULT_NAME = "laptop";
 
-    /** Prefix of the keys that are Aeron's own names. */
+    /** The prefix of the keys that are Aeron's own property names. */
     public static final String AERON_PREFIX = "aeron.";
 
     private static final List<String> NAMES = List.of(DEFAULT_NAME, "pinned", "server");
 
-    /** Names of all profiles. @return in a fixed order */
+    /** Returns the names of all profiles, in a fixed order. */
     public static List<String> names() {
         return NAMES;
     }
 
     /**
-     * Reads a profile from the class path.
+     * Reads one of the profiles in {@link #names()} from the class path.
      *
-     * @param name one of {@link #names()}
-     * @return the profile
      * @throws IllegalArgumentException if there is none of that name; the message lists those that exist
      */
     public static Profile named(final String name) {
@@ -43,23 +40,14 @@ public record Profile(String name, List<Setting> settings, List<String> jvmArgum
                 SettingsReader.arguments("profiles/" + name + "/jvm.args"));
     }
 
-    /**
-     * The settings as a map.
-     *
-     * @return key to value, in the order of the file
-     */
+    /** Returns the values by key, in the order of the file. */
     public Map<String, String> values() {
         final Map<String, String> values = new LinkedHashMap<>();
         settings.forEach(setting -> values.put(setting.key(), setting.value()));
         return values;
     }
 
-    /**
-     * This profile with the values that are in effect.
-     *
-     * @param effective returns the value for a key
-     * @return a copy
-     */
+    /** Returns a copy with the values that are in effect, which {@code effective} looks up by key. */
     public Profile withValues(final UnaryOperator<String> effective) {
         return new Profile(
                 name,

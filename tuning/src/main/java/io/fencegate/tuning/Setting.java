@@ -3,8 +3,8 @@ package io.fencegate.tuning;
 /**
  * One setting of a profile, with the reason for its value. Immutable.
  *
- * @param key as configuration names it; {@code aeron.…} is Aeron's own name
+ * @param key the configuration key, or an Aeron property if it starts with {@code aeron.}
  * @param value as text, possibly empty
- * @param reason why this profile chose it
+ * @param reason why the profile has this value
  */
 public record Setting(String key, String value, String reason) {}

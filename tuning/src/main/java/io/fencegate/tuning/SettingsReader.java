@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the files of a profile from the class path, together with the comment that stands above each line. A comment
- * gives the reason of the lines that follow it, up to the next empty line or comment.
+ * Reads a profile's files from the class path, keeping the comment above each line. A comment gives the reason for the
+ * lines that follow it, up to the next empty line or comment.
  */
 final class SettingsReader {
     private SettingsReader() {}
@@ -64,8 +64,7 @@ final class SettingsReader {
     /**
      * A line that is neither empty nor a comment.
      *
-     * @param text of the line
-     * @param reason from the comment above it, or empty
+     * @param reason the comment above it, or empty
      */
     record Line(String text, String reason) {}
 }

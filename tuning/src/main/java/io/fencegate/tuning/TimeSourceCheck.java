@@ -36,7 +36,7 @@ final class TimeSourceCheck {
                 .orElseGet(() -> finding(false, "no running chrony, ntpd or timesyncd was found"));
     }
 
-    /** It uses one server at a time, however many are configured. */
+    /** timesyncd uses one server at a time, however many are configured. */
     private Optional<Finding> timesyncd() {
         return host.output("timedatectl", "show-timesync", "--property=ServerName", "--value")
                 .map(String::strip)

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.agrona.SystemUtil;
 
-/** Checks where bytes go: shared memory for term buffers, socket buffers, and the volume of the journal. */
+/** Checks the shared memory for term buffers, the socket buffer limits, and the journal's volume. */
 final class VolumeChecks {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final long MIB = 1L << 20;

@@ -8,11 +8,11 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * The time of a media driver, as the epoch clock of its Aeron clients. Aeron compares heartbeats of the driver and the
- * client with each other's clock, so a step of the wall clock looks like a timeout. This clock advances with elapsed time,
- * and steps only when the driver's heartbeat does.
+ * A media driver's time, as the epoch clock for its Aeron clients. Driver and client each compare the other's heartbeat
+ * with their own clock, so a step of the wall clock looks like a timeout. This clock advances with elapsed time, and
+ * steps only when the driver's heartbeat does.
  *
- * <p>Any thread; does not allocate.
+ * <p>Thread-safe; does not allocate.
  */
 public final class DriverClock implements EpochClock {
     private final LongSupplier heartbeat;
@@ -24,7 +24,7 @@ public final class DriverClock implements EpochClock {
     /**
      * Creates a clock.
      *
-     * @param startMs the driver's time now, as far as it is known
+     * @param startMs an estimate of the driver's current time
      * @param heartbeat reads the driver's heartbeat; not positive while there is none
      * @param elapsed a monotonic clock
      */
@@ -38,9 +38,8 @@ public final class DriverClock implements EpochClock {
     /**
      * Creates the clock of an Aeron client.
      *
-     * @param startMs the driver's time now, as far as it is known
-     * @param commands the client's buffer to the driver; null until it has connected
-     * @return the clock
+     * @param startMs an estimate of the driver's current time
+     * @param commands supplies the client's command buffer to the driver, or null until it has connected
      */
     public static DriverClock of(final long startMs, final Supplier<RingBuffer> commands) {
         return new DriverClock(
@@ -54,7 +53,7 @@ public final class DriverClock implements EpochClock {
         final long sinceReadMs = nowMs - readAtMs;
         timeMs = Math.max(timeMs + sinceReadMs, heartbeatMs);
         if (heartbeatMs > 0 && heartbeatMs != lastHeartbeatMs && lastHeartbeatMs > 0) {
-            // It was written since the last reading.
+            // The heartbeat was written since the last reading, which bounds the driver's time.
             timeMs = Math.min(timeMs, heartbeatMs + sinceReadMs);
         }
         readAtMs = nowMs;

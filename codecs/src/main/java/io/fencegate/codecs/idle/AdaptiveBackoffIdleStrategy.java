@@ -7,19 +7,19 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * How either end of the wire waits for the other one on a core that it shares: it spins shortly, yields, then sleeps longer and
- * longer; but it leaves out the yields while they turn out dear.
+ * An idle strategy for a client or server that shares its core: it spins briefly, yields, and then parks for longer and
+ * longer. It skips the yields while they prove slow.
  *
- * <p>A yield is the quickest way to an answer where the other end waits for this very core. Where a thread does that never
- * rests, a yield hands it a whole time slice, milliseconds for every message, while a sleeper is let in when it wakes.
+ * <p>A yield is the quickest way to a response if the peer is waiting for this core. But next to a thread that never
+ * blocks, each yield gives away a whole time slice, whereas a parked thread is scheduled as soon as it wakes.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 public final class AdaptiveBackoffIdleStrategy implements IdleStrategy {
     static final int SPINS_MAX = 10;
     static final int YIELDS_MAX = 20;
 
-    /** Spins in the place of the yields: about as long as those take on a free core. */
+    /** The spins that replace the yields: about as long as those take on a free core. */
     static final int SPINS_WITHOUT_YIELDS_MAX = 100;
 
     private static final long PARK_MIN_NS = TimeUnit.MICROSECONDS.toNanos(1);
@@ -31,9 +31,9 @@ public final class AdaptiveBackoffIdleStrategy implements IdleStrategy {
     private int yields;
 
     /**
-     * Begins by yielding.
+     * Creates a strategy that starts with yields enabled.
      *
-     * @param parkMaxNs longest sleep, in nanoseconds, from 1,000
+     * @param parkMaxNs the longest park, in nanoseconds, from 1,000
      */
     public AdaptiveBackoffIdleStrategy(final long parkMaxNs) {
         this(SystemNanoClock.INSTANCE, Thread::yield, new BackoffIdleStrategy(0, 0, PARK_MIN_NS, parkMaxNs));

@@ -5,10 +5,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * How a client waits for a response by default: it keeps its core for as long as a sleeping server needs to wake up and
- * respond, and then sleeps for a small part of the time that it has waited, up to a millisecond.
+ * A client's default wait for a response. It keeps its core for as long as a sleeping server needs to wake up and
+ * respond, and then sleeps for 1/16 of the time that it has waited, up to a millisecond.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 public final class ResponseIdleStrategy extends TimedIdleStrategy {
     private static final long SPIN_NS = TimeUnit.MICROSECONDS.toNanos(400);
@@ -17,7 +17,6 @@ public final class ResponseIdleStrategy extends TimedIdleStrategy {
 
     private final SpinPhase spin = new SpinPhase(SPIN_NS);
 
-    /** Creates a strategy. */
     public ResponseIdleStrategy() {
         super(SystemNanoClock.INSTANCE);
     }

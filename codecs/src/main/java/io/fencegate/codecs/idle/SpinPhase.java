@@ -5,13 +5,15 @@ import org.agrona.concurrent.SystemNanoClock;
 /**
  * The first part of a wait, in which a thread keeps its core: it spins for a few microseconds and then yields.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 final class SpinPhase {
     /** About two round trips over IPC between two cores. */
     private static final long SPIN_NS = 4_000;
 
-    /** The whole phase while yields are too slow: the other side may be waiting for this very core. */
+    /**
+     * The length of the phase while yields are too slow. It is short, because the peer may be waiting for this core.
+     */
     private static final long SPIN_WITHOUT_YIELDS_NS = 20_000;
 
     private final YieldBudget budget = new YieldBudget(SystemNanoClock.INSTANCE, Thread::yield);

@@ -4,9 +4,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * An idle strategy that decides by how long its thread has had no work.
+ * An idle strategy that depends on how long its thread has had no work.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 abstract class TimedIdleStrategy implements IdleStrategy {
     private final NanoClock clock;

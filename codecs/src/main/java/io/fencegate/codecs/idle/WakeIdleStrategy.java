@@ -5,16 +5,16 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Spins briefly after work and then sleeps on a {@link WakeSignal}. Every sleep has a timeout, which doubles from 1 ms on,
- * so timers run and a missing wake-up only delays.
+ * Spins briefly after work and then sleeps on a {@link WakeSignal}. Every sleep has a timeout, which doubles from 1 ms
+ * on, so timers still run and a missed wake-up causes only a delay.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 public final class WakeIdleStrategy extends TimedIdleStrategy {
     /** Long enough for the next request of a client that sends back to back, in nanoseconds. */
     public static final long SPIN_NS = TimeUnit.MICROSECONDS.toNanos(60);
 
-    /** The longest sleep of a thread that also has work that nobody announces, in milliseconds. */
+    /** The longest sleep of a thread that also has work for which it gets no wake-up, in milliseconds. */
     public static final long SLEEP_MAX_MS = 20;
 
     private final WakeSignal signal;
@@ -24,12 +24,7 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
     private boolean isArmed;
     private boolean hasTimedOut;
 
-    /**
-     * Creates a strategy.
-     *
-     * @param signal to sleep on
-     * @param spinNs how long to keep the core after work or a wake-up, in nanoseconds
-     */
+    /** Creates a strategy that keeps the core for {@code spinNs} after work or a wake-up. */
     public WakeIdleStrategy(final WakeSignal signal, final long spinNs) {
         this(signal, spinNs, SystemNanoClock.INSTANCE);
     }
@@ -40,23 +35,18 @@ public final class WakeIdleStrategy extends TimedIdleStrategy {
         spin = new SpinPhase(spinNs);
     }
 
-    /** For a housekeeping thread, which nobody wakes. @return a strategy that never spins */
+    /** Returns a strategy that never spins, for a housekeeping thread that is never woken. */
     public static WakeIdleStrategy timerOnly() {
         return new WakeIdleStrategy(new ParkSignal(), 0);
     }
 
-    /**
-     * Bounds the timeout of the following sleeps.
-     *
-     * @param maxMs in milliseconds, at least 1
-     * @return this
-     */
+    /** Limits the timeout of the following sleeps to {@code maxMs}, which must be at least 1. */
     public WakeIdleStrategy sleepAtMost(final long maxMs) {
         sleepMaxMs = maxMs;
         return this;
     }
 
-    /** Whether the current duty cycle follows a timeout. @return true if nobody announced the work that it finds */
+    /** Returns whether the current duty cycle follows a timeout, so that any work it finds came without a wake-up. */
     public boolean hasTimedOut() {
         return hasTimedOut;
     }

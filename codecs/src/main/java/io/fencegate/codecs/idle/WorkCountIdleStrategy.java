@@ -4,7 +4,7 @@ import java.util.function.IntConsumer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Makes an idle strategy of a function of the work count. A reset counts as work.
+ * Adapts a function of the work count to an {@link IdleStrategy}. A reset counts as work.
  *
  * @param afterDutyCycle waits, unless the count is positive
  */

@@ -4,16 +4,18 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Yields the core while that is cheap. Next to a thread that never blocks, a yield costs a whole time slice; after a few
- * such yields this class declines to yield for a while.
+ * Yields the core while that is cheap. Next to a thread that never blocks, a yield costs a whole time slice; after a
+ * few such yields this class declines to yield for a while.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 final class YieldBudget {
     /** A yield that takes longer has cost a time slice. */
     static final long DEAR_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
-    /** This many cheap yields make up for a slow one, which a compilation or a collection causes now and then. */
+    /**
+     * This many fast yields make up for a slow one, which JIT compilation or garbage collection occasionally causes.
+     */
     static final int DEAR_DEBT = 32;
 
     static final int DEBT_MAX = 3 * DEAR_DEBT;

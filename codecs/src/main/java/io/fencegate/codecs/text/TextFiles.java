@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** Reads the text files that people edit: settings, keys and credentials. Any thread. */
+/** Reads the text files that people edit: settings, keys and credentials. Thread-safe. */
 public final class TextFiles {
     /** Parsers keep objects for each line, so a limit on bytes alone would not bound their memory. */
     public static final int LINES_MAX = 100_000;
@@ -16,13 +16,9 @@ public final class TextFiles {
     private TextFiles() {}
 
     /**
-     * Reads a file, a pipe or a device, and stops at a limit.
+     * Reads a file, a pipe or a device of at most {@code lengthMax} bytes, and decodes it with {@link #decode}.
      *
-     * @param file to read
-     * @param lengthMax in bytes
-     * @return its text, as {@link #decode} returns it
      * @throws UnusableFileException if it is a directory, is too long or is not text
-     * @throws IOException if it cannot be read
      */
     public static String read(final Path file, final int lengthMax) throws IOException {
         if (Files.isDirectory(file)) {
@@ -53,10 +49,10 @@ public final class TextFiles {
     }
 
     /**
-     * Decodes UTF-16 if a byte order mark says so, else UTF-8, and Latin-1 for each line that is not valid UTF-8.
+     * Decodes UTF-16 if there is a byte order mark for it, else UTF-8, and Latin-1 for each line that is not valid
+     * UTF-8.
      *
-     * @param bytes of a file
-     * @return its lines, each ended by a line feed, without byte order marks
+     * @return the lines, each ended by a line feed, without byte order marks
      */
     public static String decode(final byte[] bytes) {
         final String raw = new String(bytes, StandardCharsets.ISO_8859_1);

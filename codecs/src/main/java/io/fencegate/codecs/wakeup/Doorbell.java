@@ -27,7 +27,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A wake signal that other processes and arriving datagrams can trigger. The armed flag is in a mapped file; a
  * {@link DoorbellRinger} that finds it set sends one byte over a Unix domain socket.
  *
- * <p>Threads as for {@link WakeSignal}; any thread may add and remove sockets. Accepting a ringer allocates.
+ * <p>The owner is the consumer of {@link WakeSignal}. Any thread may add and remove sockets. Accepting a ringer
+ * allocates.
  */
 public final class Doorbell implements WakeSignal, AutoCloseable {
     /** Ringers are accepted only when the owner goes to sleep. */
@@ -41,7 +42,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     private final Consumer<SelectionKey> onReady = this::onReady;
     private final Selector selector;
 
-    /** Unmapped by the collector, since another thread may still wake while this closes. */
+    /** Left to the garbage collector to unmap, because another thread may still call {@link #wake} during the close. */
     private volatile UnsafeBuffer state = new UnsafeBuffer(ByteBuffer.allocateDirect(DoorbellAddress.STATE_LENGTH));
 
     private DoorbellAddress address;
@@ -61,10 +62,11 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
     }
 
     /**
-     * Lets other processes ring. Call it once, before the owner's first sleep.
+     * Lets other processes ring. Call it once, before the owner's first sleep. Files that a dead owner left are
+     * replaced.
      *
-     * @param at where; files that a dead owner left are replaced
-     * @return false if a live owner is there, or no socket can be bound, as in a path of more than about 100 bytes
+     * @return false if the address has a live owner, or no socket can be bound, as with a path of more than about 100
+     *     bytes
      */
     public boolean listen(final DoorbellAddress at) {
         ServerSocketChannel listener = null;
@@ -119,7 +121,7 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         }
     }
 
-    /** Sets whether a datagram on one of the added sockets wakes the owner. @param isWatching false at first */
+    /** Sets whether a datagram on one of the added sockets wakes the owner. Initially it does not. */
     public void watchSockets(final boolean isWatching) {
         if (isWatching == isWatchingSockets) {
             return;
@@ -143,7 +145,9 @@ public final class Doorbell implements WakeSignal, AutoCloseable {
         wake();
     }
 
-    /** Returns once the selector has let go of the socket: until then closing the socket would not free its port. */
+    /**
+     * Returns once the selector has deregistered the socket; until then, closing the socket would not free its port.
+     */
     void removeSocket(final DatagramChannel socket) {
         final SelectionKey key = socket.keyFor(selector);
         if (key == null) {

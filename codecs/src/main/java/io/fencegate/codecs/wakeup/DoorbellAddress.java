@@ -11,10 +11,11 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The two files of a {@link Doorbell}. They are in the media driver's directory, so exactly its clients can reach them.
+ * The socket and the state file of a {@link Doorbell}. They are in the media driver's directory, so exactly its clients
+ * can reach them.
  *
- * @param directory of the media driver
- * @param name of the process that sleeps
+ * @param directory the media driver's directory
+ * @param name the name of the agent that sleeps
  */
 public record DoorbellAddress(Path directory, String name) {
     /** Values of the 32-bit integer at offset 0 of the state file. */
@@ -24,17 +25,17 @@ public record DoorbellAddress(Path directory, String name) {
 
     static final int STATE_LENGTH = 64;
 
-    /** The doorbell of a media driver. @param aeronDirectory of the driver @return its address */
+    /** Returns the address of a media driver's doorbell. */
     public static DoorbellAddress ofDriver(final String aeronDirectory) {
         return new DoorbellAddress(Path.of(aeronDirectory), "driver");
     }
 
-    /** The doorbell of a driver's conductor, if that has its own thread. @param aeronDirectory of the driver @return its address */
+    /** Returns the address of the doorbell of a driver's conductor, if that has its own thread. */
     public static DoorbellAddress ofConductor(final String aeronDirectory) {
         return new DoorbellAddress(Path.of(aeronDirectory), "conductor");
     }
 
-    /** The doorbell of a gateway's event loop. @param aeronDirectory of its media driver @return its address */
+    /** Returns the address of the doorbell of a gateway's event loop. */
     public static DoorbellAddress ofGateway(final String aeronDirectory) {
         return new DoorbellAddress(Path.of(aeronDirectory), "gateway");
     }
@@ -47,7 +48,7 @@ public record DoorbellAddress(Path directory, String name) {
         return directory.resolve(name + ".wake");
     }
 
-    /** Where the owner listens for as long as its process lives. @return the address */
+    /** Returns the socket on which the owner listens for as long as its process runs. */
     public UnixDomainSocketAddress socket() {
         return UnixDomainSocketAddress.of(socketFile());
     }
@@ -59,7 +60,10 @@ public record DoorbellAddress(Path directory, String name) {
         }
     }
 
-    /** Returns true for the one producer that has to wake the consumer. The fence puts its work before the check. */
+    /**
+     * Returns true for the one producer that has to wake the consumer. The memory fence orders its work before the
+     * check.
+     */
     static boolean claimWakeUp(final UnsafeBuffer state) {
         VarHandle.fullFence();
         return state.getIntVolatile(0) == ARMED && state.compareAndSetInt(0, ARMED, POLLING);

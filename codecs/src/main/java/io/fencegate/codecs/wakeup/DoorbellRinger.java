@@ -22,13 +22,13 @@ public final class DoorbellRinger implements AutoCloseable {
     private SocketChannel socket;
     private UnsafeBuffer state;
 
-    /** Creates a ringer that is not connected. @param address of the doorbell */
+    /** Creates a ringer that is not yet connected. */
     public DoorbellRinger(final DoorbellAddress address) {
         this.address = address;
         socketFile = address.socketFile().toFile();
     }
 
-    /** Connects, unless it is connected to a live owner. @return whether it is connected now */
+    /** Connects, unless it is already connected to a live owner. Returns whether it is connected now. */
     public boolean connect() {
         if (isOwnerAlive()) {
             return true;

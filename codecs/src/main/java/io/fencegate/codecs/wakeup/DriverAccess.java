@@ -3,8 +3,8 @@ package io.fencegate.codecs.wakeup;
 import io.fencegate.codecs.idle.ParkSignal;
 
 /**
- * Gets a client's datagrams through its media driver without waiting for the driver's timer. A {@link LocalDriver} is run on
- * the client's thread, a Fencegate driver in another process is woken, and any other driver is left to poll.
+ * Moves a client's datagrams through its media driver without waiting for the driver's timer. A {@link LocalDriver} is
+ * run on the client's thread, a Fencegate driver in another process is woken, and any other driver is left to poll.
  *
  * <p>One thread at a time.
  */
@@ -16,7 +16,7 @@ public final class DriverAccess implements AutoCloseable {
     private final ParkSignal response = new ParkSignal();
     private boolean isArmed;
 
-    /** Connects to a driver that runs. @param aeronDirectory of the driver */
+    /** Connects to the running driver in a directory. */
     public DriverAccess(final String aeronDirectory) {
         local = LocalDriver.find(aeronDirectory).orElse(null);
         ringer = new DoorbellRinger(DoorbellAddress.ofDriver(aeronDirectory));
@@ -28,7 +28,9 @@ public final class DriverAccess implements AutoCloseable {
         ringer.ring();
     }
 
-    /** Announces a UDP message. If the client polls a local driver, the message leaves with the next poll. */
+    /**
+     * Call after publishing a UDP message. If the client polls a local driver, the message is sent by the next poll.
+     */
     public void onPublished() {
         if (local == null || !local.isPolled()) {
             ringer.ring();
@@ -37,25 +39,20 @@ public final class DriverAccess implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks a local driver to end {@link #trySleep} when a stream has data.
-     *
-     * @param sessionId Aeron's, of the responses
-     */
+    /** Makes a local driver end {@link #trySleep} when the response stream with this Aeron session ID has data. */
     public void watch(final int sessionId) {
         if (local != null) {
             local.waiters().add(sessionId, response);
         }
     }
 
-    /** The calling thread begins to wait for a response, until {@link #endWait()}. */
+    /** Counts the calling thread as waiting for a response, until {@link #endWait()}. */
     public void beginWait() {
         if (local != null) {
             local.waiters().countWaiting(1);
         }
     }
 
-    /** Ends the wait. */
     public void endWait() {
         if (local != null) {
             isArmed = false;
@@ -65,10 +62,10 @@ public final class DriverAccess implements AutoCloseable {
     }
 
     /**
-     * Sleeps until the watched stream has data, or for 10 ms, if too many threads wait to let each of them poll.
-     * Poll between two calls: the first only asks to be woken.
+     * Sleeps until the watched stream has data, or for 10 ms, if too many threads are waiting for each to poll the
+     * driver. Poll between two calls, because the first only arms the signal.
      *
-     * @return false if the caller should wait in its own way
+     * @return false if the caller should use its own idle strategy
      */
     public boolean trySleep() {
         if (local == null || !local.waiters().shouldSleep()) {

@@ -16,12 +16,12 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The network thread of a media driver in this process. On its own it sleeps until a datagram arrives or a client rings its
- * doorbell. While another thread of the process calls {@link #poll()}, that thread sends and receives, and the driver's own
- * thread only stands by.
+ * The network thread of a media driver in this process. On its own it sleeps until a datagram arrives or a client rings
+ * its doorbell. While another thread of the process calls {@link #poll()}, that thread sends and receives, and the
+ * driver's own thread is on standby.
  *
  * <p>Give {@link #threadFactory} and {@link #idleStrategy()} to the driver's context. Everything is released when the
- * driver's thread ends. Any thread.
+ * driver's thread ends. Thread-safe.
  */
 public final class LocalDriver {
     /** The driver's thread takes over after this time without a poll: longer than a polling thread sleeps. */
@@ -40,23 +40,18 @@ public final class LocalDriver {
     private volatile boolean isStandingBy;
     private WakeIdleStrategy idle;
 
-    /** Creates the state of a driver that is not launched yet. @param aeronDirectory of the driver */
+    /** Prepares for a driver that has not been launched yet. */
     public LocalDriver(final String aeronDirectory) {
         this.aeronDirectory = aeronDirectory;
         gateway = new DoorbellRinger(DoorbellAddress.ofGateway(aeronDirectory));
     }
 
-    /** Finds a driver of this process. @param aeronDirectory of the driver @return empty if none runs there */
+    /** Returns the driver that runs in this process with the given directory, if there is one. */
     public static Optional<LocalDriver> find(final String aeronDirectory) {
         return Optional.ofNullable(RUNNING.get(key(aeronDirectory)));
     }
 
-    /**
-     * Wraps the factory of the driver's shared, or shared network, thread.
-     *
-     * @param threads creates the thread
-     * @return the factory for the driver's context
-     */
+    /** Wraps the factory of the driver's shared thread, or of its shared network thread. */
     public ThreadFactory threadFactory(final ThreadFactory threads) {
         return agent.threadFactory(runner -> {
             open();
@@ -70,12 +65,12 @@ public final class LocalDriver {
         });
     }
 
-    /** The idle strategy of that thread. @return the strategy for the driver's context */
+    /** Returns the idle strategy for the thread from {@link #threadFactory}. */
     public IdleStrategy idleStrategy() {
         return agent.idleStrategy(this::idle);
     }
 
-    /** Sends and receives on the calling thread, which is expected to call again soon. @return work count */
+    /** Sends and receives on the calling thread, which is expected to call again soon. Returns the work count. */
     public int poll() {
         if (!wasPolled.get()) {
             wasPolled.setRelease(true);
@@ -83,13 +78,13 @@ public final class LocalDriver {
         return Math.max(0, agent.tryInvoke());
     }
 
-    /** The caller stops polling: the driver's thread takes over at once. */
+    /** Makes the driver's thread take over at once. Call it when you stop polling. */
     public void handBack() {
         wasPolled.set(false);
         wake();
     }
 
-    /** Sends what was just published, on the calling thread. @return false if another thread is running the driver */
+    /** Sends what was just published, on the calling thread. Returns false if another thread is running the driver. */
     public boolean tryFlush() {
         return agent.tryInvoke() != SharedAgent.BUSY;
     }
@@ -102,31 +97,31 @@ public final class LocalDriver {
         }
     }
 
-    /** Whether another thread sends and receives. @return true while the driver's thread stands by */
+    /** Returns whether another thread is polling the driver, so that its own thread is on standby. */
     public boolean isPolled() {
         return isStandingBy;
     }
 
-    /** Adds the driver's receive sockets, present and future, to a doorbell. @param watcher of a thread that polls */
+    /** Adds the driver's receive sockets, present and future, to the doorbell of a polling thread. */
     public synchronized void addWatcher(final Doorbell watcher) {
         watchers.add(watcher);
         sockets.forEach(watcher::addSocket);
     }
 
-    /** Stops updating a doorbell. @param watcher that is about to be closed */
+    /** Removes the driver's sockets from a doorbell that is about to be closed. */
     public synchronized void removeWatcher(final Doorbell watcher) {
         if (watchers.remove(watcher)) {
             sockets.forEach(watcher::removeSocket);
         }
     }
 
-    /** Called by the driver. @param socket on which it receives from now on */
+    /** Called by the driver when it starts to receive on a socket. */
     public synchronized void onSocketOpened(final DatagramChannel socket) {
         sockets.add(socket);
         watchers.forEach(watcher -> watcher.addSocket(socket));
     }
 
-    /** Called by the driver. @param socket that it is about to close */
+    /** Called by the driver before it closes a socket. */
     public synchronized void onSocketClosing(final DatagramChannel socket) {
         sockets.remove(socket);
         watchers.forEach(watcher -> watcher.removeSocket(socket));
@@ -137,7 +132,7 @@ public final class LocalDriver {
         return waiters;
     }
 
-    /** Wakes the gateway that uses this driver. @return for use inside the driver's duty cycle only */
+    /** Returns the ringer that wakes this driver's gateway. Use it only inside the driver's duty cycle. */
     public DoorbellRinger gateway() {
         return gateway;
     }
@@ -160,7 +155,7 @@ public final class LocalDriver {
 
     private void idle(final int workCount) {
         if (isStandingBy) {
-            // The duty cycle that just ran was the last look after arming.
+            // The duty cycle that just ran was the poll that must follow arming.
             standBy();
         } else if (workCount == 0 && wasPolled.get()) {
             idle.reset();
@@ -180,7 +175,7 @@ public final class LocalDriver {
         }
     }
 
-    /** Aeron resolves links in the name, so its clients may know the directory under another name than its driver. */
+    /** Aeron resolves symbolic links, so clients may know the directory under another name than its driver does. */
     private static Path key(final String aeronDirectory) {
         final File directory = new File(aeronDirectory);
         try {

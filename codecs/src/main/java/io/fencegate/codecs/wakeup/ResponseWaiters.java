@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The client threads that wait for responses through one {@link LocalDriver}. While they are few, each polls the driver
- * itself. When they would take the cores from each other, they sleep, and the driver wakes the one whose datagram arrives.
+ * itself. When they would compete for cores, they sleep, and the driver wakes the one whose datagram arrives.
  *
- * <p>Any thread; only adding and removing allocate.
+ * <p>Thread-safe; only adding and removing allocate.
  */
 public final class ResponseWaiters {
     private static final int POLLING_MAX = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -22,16 +22,12 @@ public final class ResponseWaiters {
     /** Creates waiters that never sleep until {@link #enable()} is called. */
     public ResponseWaiters() {}
 
-    /** The driver will call {@link #onData} for each datagram. */
+    /** Lets waiters sleep. The driver must call {@link #onData} for each datagram from now on. */
     public void enable() {
         isEnabled = true;
     }
 
-    /**
-     * Wakes the thread that waits on a stream, after the driver has stored a datagram.
-     *
-     * @param sessionId Aeron's, of the stream
-     */
+    /** Wakes the thread that waits on an Aeron session, after the driver has stored a datagram for it. */
     public void onData(final int sessionId) {
         for (final Waiter waiter : waiters) {
             if (waiter.sessionId == sessionId) {

@@ -15,8 +15,9 @@ import org.agrona.concurrent.IdleStrategy;
  * An agent that has its own thread, and whose duty cycle other threads may run while that thread idles. This saves the
  * hand-off, as an {@code AgentInvoker} does, but the agent keeps running when those threads block or leave.
  *
- * <p>A lock keeps the duty cycles apart. The own thread holds it except while it idles, so nobody else runs an agent that
- * starts or closes. What a duty cycle throws on another thread is rethrown on the own thread, for its runner to handle.
+ * <p>A lock serializes the duty cycles. The agent's thread holds it except while it idles, so no other thread runs an
+ * agent that is starting or closing. An exception from a duty cycle on another thread is rethrown on the agent's
+ * thread, for its runner to handle.
  */
 public final class SharedAgent {
     /** Returned by {@link #tryInvoke()} if the duty cycle was not run. */
@@ -29,10 +30,8 @@ public final class SharedAgent {
     private Throwable failure;
 
     /**
-     * Wraps the thread factory of the agent's runner, which is how this learns of the agent.
-     *
-     * @param threads creates the thread
-     * @return the factory for {@link AgentRunner#startOnThread(AgentRunner, ThreadFactory)}
+     * Wraps the factory for {@link AgentRunner#startOnThread(AgentRunner, ThreadFactory)}, to obtain the runner's
+     * agent.
      */
     public ThreadFactory threadFactory(final ThreadFactory threads) {
         return runner -> {
@@ -61,7 +60,7 @@ public final class SharedAgent {
         });
     }
 
-    /** Runs one duty cycle on the calling thread if the agent is free. @return its work count, or {@link #BUSY} */
+    /** Runs one duty cycle on the calling thread if the agent is free. Returns its work count, or {@link #BUSY}. */
     public int tryInvoke() {
         // An interrupt would close the files and sockets that the agent uses.
         if (Thread.currentThread().isInterrupted() || !tryLock()) {

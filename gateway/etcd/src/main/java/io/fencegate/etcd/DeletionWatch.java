@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Thread-safe. jetcd calls its listeners under a lock of its own, so they must not take this object's.
  */
 final class DeletionWatch implements AutoCloseable {
-    /** Sooner than jetcd resumes a watch, after 500 ms: it would leave the stream of a compacted one open. */
+    /** Restarts before jetcd would resume the watch, after 500 ms, which leaves the stream of a compacted one open. */
     private static final Executor AFTER_DELAY = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
 
     private final Client etcd;

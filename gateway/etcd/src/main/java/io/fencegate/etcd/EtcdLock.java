@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * <p>All but {@link #isHeld()} and {@link #grant()} runs on one thread.
  */
 final class EtcdLock implements ExternalLock {
-    /** A waiter also looks this often, so that it fails if etcd does. */
+    /** A waiter also polls at this interval, so that it fails if etcd does. */
     private static final long RECHECK_SECONDS = 5;
 
     private final Semaphore changes = new Semaphore(0);

@@ -108,7 +108,7 @@ public final class EmbeddedFencegate implements AutoCloseable {
     }
 
     /**
-     * Opens a connection, which is a holder of its own.
+     * Opens a connection, which is a separate lease holder.
      *
      * @return a connection that is closed with this instance at the latest
      */

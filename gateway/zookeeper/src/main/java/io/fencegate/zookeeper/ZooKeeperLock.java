@@ -109,7 +109,7 @@ final class ZooKeeperLock implements ExternalLock, Watcher {
         }
     }
 
-    /** Every event means that the node has changed or the connection was interrupted, except the one for a connection. */
+    /** Every event but a successful connection means that the node has changed or the connection was interrupted. */
     @Override
     public void process(final WatchedEvent event) {
         if (event.getType() != Event.EventType.None

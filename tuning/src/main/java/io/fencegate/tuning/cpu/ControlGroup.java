@@ -8,15 +8,11 @@ import java.util.OptionalDouble;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/**
- * The CPU limits of this process's cgroup, version 1 or 2, and of its ancestors.
- *
- * @param files of the kernel
- */
+/** The CPU limits of this process's cgroup, version 1 or 2, and of its ancestors. */
 public record ControlGroup(KernelFiles files) {
     private static final String ROOT = "/sys/fs/cgroup";
 
-    /** The CPUs to which a thread can be pinned. @return empty if unknown */
+    /** Returns the CPUs to which a thread can be pinned; empty if unknown. */
     public Optional<SortedSet<Integer>> cpuset() {
         return Stream.concat(
                         directories("cpuset").map(directory -> directory + "/cpuset.effective_cpus"),
@@ -27,7 +23,7 @@ public record ControlGroup(KernelFiles files) {
                 .map(CpuList::parse);
     }
 
-    /** The tightest CPU quota. @return in cores, or empty if there is none */
+    /** Returns the tightest CPU quota, in cores; empty if there is none. */
     public OptionalDouble quota() {
         return Stream.concat(
                         directories("cpu")
@@ -44,7 +40,7 @@ public record ControlGroup(KernelFiles files) {
         return files.text(directory + "/" + name).orElse("");
     }
 
-    /** From this process's group up to the root. Version 2 has the empty controller name. */
+    /** Returns the cgroup directories from this process's up to the root. Version 2 has the empty controller name. */
     private Stream<String> directories(final String controller) {
         return files.text("/proc/self/cgroup")
                 .orElse("")

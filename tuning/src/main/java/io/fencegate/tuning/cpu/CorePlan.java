@@ -13,19 +13,16 @@ import java.util.stream.Stream;
 /**
  * Where the threads of a pinned gateway run.
  *
- * @param topology of the host
  * @param eventLoop the CPU on which the event loop spins
  * @param others the CPUs of every other thread, never empty
  */
 public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> others) {
     /**
-     * Plans for a host. The event loop prefers an isolated CPU, then one whose SMT siblings are isolated too, then a physical
-     * core without CPU 0 (which handles most of the kernel's housekeeping), then a NUMA node with room for the other threads,
-     * then the highest number.
+     * Plans for a host. The event loop prefers an isolated CPU, then one whose SMT siblings are isolated too, then a
+     * physical core without CPU 0 (which handles most of the kernel's housekeeping), then a NUMA node with room for the
+     * other threads, then the highest number.
      *
-     * @param files of its kernel
      * @param chosen the event loop's CPU, or empty to choose one
-     * @return the plan
      * @throws IllegalArgumentException if there are fewer than two CPUs, or the chosen one cannot be used
      */
     public static CorePlan of(final KernelFiles files, final Optional<Integer> chosen) {
@@ -47,14 +44,16 @@ public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> othe
         return new CorePlan(topology, eventLoop, others);
     }
 
-    /** The CPUs to keep free of all other work. @return the event loop's, and its siblings unless they are needed */
+    /**
+     * Returns the CPUs to keep free of other work: the event loop's, and its siblings unless other threads need them.
+     */
     public SortedSet<Integer> reserved() {
         final SortedSet<Integer> reserved = new TreeSet<>(eventLoop.siblings());
         reserved.removeAll(others);
         return reserved;
     }
 
-    /** Kernel arguments that isolate the reserved CPUs, keeping those that are isolated now. @return one line */
+    /** Returns one line of kernel arguments that isolate the reserved CPUs and those that are isolated already. */
     public String kernelArguments() {
         final SortedSet<Integer> isolated = reserved();
         isolated.addAll(topology.isolated());
@@ -65,7 +64,7 @@ public record CorePlan(Topology topology, Cpu eventLoop, SortedSet<Integer> othe
                 + CpuList.format(interrupts.isEmpty() ? others : interrupts);
     }
 
-    /** What limits this layout. @return one sentence each */
+    /** Returns this plan's weaknesses, one sentence each. */
     public List<String> warnings() {
         final List<String> warnings = new ArrayList<>();
         if (!eventLoop.isIsolated()) {

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 public final class CpuList {
     private CpuList() {}
 
-    /** Parses a list. @param text as in {@code /sys}; blank or {@code (null)} for none @return a new set */
+    /** Parses a list as it appears in {@code /sys} into a new set. Blank text and {@code (null)} mean no CPUs. */
     public static SortedSet<Integer> parse(final String text) {
         final SortedSet<Integer> cpus = new TreeSet<>();
         for (final String part : text.replace("(null)", "").split(",")) {
@@ -24,7 +24,9 @@ public final class CpuList {
         return cpus;
     }
 
-    /** Reads a thread's affinity. @param status text of its {@code status} file in {@code /proc} @return empty if unknown */
+    /**
+     * Extracts a thread's affinity from the text of its {@code status} file in {@code /proc}; empty if it is missing.
+     */
     public static Optional<SortedSet<Integer>> allowedIn(final String status) {
         final String key = "Cpus_allowed_list:";
         return status.lines()
@@ -33,7 +35,7 @@ public final class CpuList {
                 .map(line -> parse(line.substring(key.length())));
     }
 
-    /** Formats a set. @param cpus in any order @return with ranges for neighbours */
+    /** Formats a set, with ranges for consecutive CPUs. */
     public static String format(final Set<Integer> cpus) {
         final StringJoiner text = new StringJoiner(",");
         for (final int first : new TreeSet<>(cpus)) {

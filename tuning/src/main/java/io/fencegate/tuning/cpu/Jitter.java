@@ -7,22 +7,16 @@ import org.agrona.concurrent.NanoClock;
 /**
  * How often, and for how long, a thread that only reads the clock was kept from running.
  *
- * @param elapsedNs length of the measurement
- * @param lostNs sum of all interruptions
+ * @param elapsedNs the length of the measurement
+ * @param lostNs the sum of all interruptions
  * @param longestNs the longest interruption
- * @param counts interruptions of at least each of {@link #THRESHOLDS_NS}
+ * @param counts for each of {@link #THRESHOLDS_NS}, the number of interruptions at least that long
  */
 public record Jitter(long elapsedNs, long lostNs, long longestNs, List<Long> counts) {
-    /** A gap between two clock readings counts as an interruption from the first of these on, in nanoseconds. */
+    /** The thresholds, in nanoseconds. A gap between two clock readings is an interruption if it reaches the first. */
     public static final List<Long> THRESHOLDS_NS = List.of(1_000L, 10_000L, 100_000L, 1_000_000L, 10_000_000L);
 
-    /**
-     * Spins on the calling thread.
-     *
-     * @param clock to read
-     * @param durationNs for how long, positive
-     * @return what it saw
-     */
+    /** Measures by spinning on the calling thread for {@code durationNs}, which must be positive. */
     public static Jitter measure(final NanoClock clock, final long durationNs) {
         final long[] thresholdsNs =
                 THRESHOLDS_NS.stream().mapToLong(Long::longValue).toArray();
@@ -49,7 +43,7 @@ public record Jitter(long elapsedNs, long lostNs, long longestNs, List<Long> cou
                 Arrays.stream(counts).boxed().toList());
     }
 
-    /** The share of the time that was lost. @return 0 to 100 */
+    /** Returns the share of the time that was lost, from 0 to 100. */
     public double lostPercent() {
         return 100.0 * lostNs / elapsedNs;
     }

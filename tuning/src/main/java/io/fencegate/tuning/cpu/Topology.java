@@ -33,7 +33,7 @@ public record Topology(List<Cpu> usable, Set<Integer> online, Set<Integer> isola
      */
     public record Cpu(int id, Set<Integer> siblings, int node, boolean isIsolated) {}
 
-    /** Reads a host's topology. @param files of its kernel @return without CPUs where that is not Linux */
+    /** Reads a host's topology. It has no CPUs on systems other than Linux. */
     public static Topology read(final KernelFiles files) {
         final Optional<SortedSet<Integer>> allowed =
                 files.text("/proc/self/status").flatMap(CpuList::allowedIn);
@@ -60,22 +60,19 @@ public record Topology(List<Cpu> usable, Set<Integer> online, Set<Integer> isola
         return new Topology(List.copyOf(usable), online, isolated);
     }
 
-    /** Selects CPUs. @param wanted the condition @return numbers of the usable CPUs that meet it */
+    /** Returns the numbers of the usable CPUs that meet a condition. */
     public SortedSet<Integer> ids(final Predicate<Cpu> wanted) {
         return usable.stream().filter(wanted).map(Cpu::id).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Numbers of all usable CPUs. @return a new set */
+    /** Returns the numbers of all usable CPUs, as a new set. */
     public SortedSet<Integer> ids() {
         return ids(cpu -> true);
     }
 
     /**
-     * Looks a CPU up. One that is online but outside the affinity mask is found too, since a thread may ask for it.
-     *
-     * @param files of the kernel
-     * @param id its number
-     * @return empty if it is offline or outside the cpuset
+     * Looks up a CPU; empty if it is offline or outside the cpuset. One outside the affinity mask is found too, because
+     * a thread can still pin itself there.
      */
     public static Optional<Cpu> find(final KernelFiles files, final int id) {
         final Topology unmasked = read(path -> path.equals("/proc/self/status") ? Optional.empty() : files.text(path));

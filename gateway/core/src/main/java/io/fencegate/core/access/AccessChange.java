@@ -1,26 +1,19 @@
 package io.fencegate.core.access;
 
 /**
- * A command that gives rights, or takes them.
+ * A command that adds or removes rights.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param clientId that asks
- * @param requestId unique for this client
- * @param revisionExpected of the rules, as the one who asks knows them
- * @param isAllowed true: the rights are given; false: they are taken
- * @param rule whose rights, for what, and which
+ * @param revisionExpected the revision of the rules that the client last read
+ * @param isAllowed true to add the rights, false to remove them
+ * @param rule the principal, the prefix and the rights to add or remove
  */
 public record AccessChange(long clientId, long requestId, long revisionExpected, boolean isAllowed, AccessRule rule) {
-    /** Before the first change. */
+    /** The last change of a table that no command has changed. */
     public static final AccessChange NONE = new AccessChange(0, 0, 0, true, new AccessRule("", "", 0));
 
-    /**
-     * Whether another command is this one, repeated or not.
-     *
-     * @param other command
-     * @return true if it has the same client and number
-     */
+    /** Returns whether both have the same client ID and request ID. */
     public boolean isRequest(final AccessChange other) {
         return other.clientId == clientId && other.requestId == requestId;
     }

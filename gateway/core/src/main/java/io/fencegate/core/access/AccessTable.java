@@ -8,14 +8,14 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Who may do what: rules that give rights, to one principal or to everybody, for the names that begin so. A right that no
- * rule gives is not there. As long as there is no rule at all, everybody has every right; from the first one on there is
- * always an operator, so that the rules can be changed.
+ * The sequencer's access rules. Each rule gives rights on a name prefix to one principal or to everybody, and whatever
+ * no rule allows is denied. A table without rules allows everything. Once there is a rule there is always an operator,
+ * so that the rules can still be changed.
  *
- * <p>Deterministic, and bounded: at most {@link #RULES_MAX} rules. One thread.
+ * <p>Deterministic; not thread-safe.
  */
 public final class AccessTable {
-    /** Most rules. */
+    /** The maximum number of rules. */
     public static final int RULES_MAX = 1000;
 
     private final List<AccessRule> rules = new ArrayList<>();
@@ -23,36 +23,27 @@ public final class AccessTable {
     private long revision;
     private AccessChange last = AccessChange.NONE;
 
-    /** Whether there are no rules, and everybody may do everything. @return true before the first rule */
+    /** Returns whether there are no rules, so that everything is allowed. */
     public boolean isOpen() {
         return rules.isEmpty();
     }
 
-    /** How often the rules changed. @return 0 before the first rule */
+    /** Returns the number of changes; 0 before the first rule. */
     public long revision() {
         return revision;
     }
 
-    /** The rules. @return in the order of principals and prefixes; not to be changed */
+    /** Returns the rules, sorted by principal and prefix. The caller must not modify the list. */
     public List<AccessRule> rules() {
         return rules;
     }
 
-    /** The change that was made last. @return NONE if there was none */
+    /** Returns the last change, or {@link AccessChange#NONE}. */
     public AccessChange last() {
         return last;
     }
 
-    /**
-     * Whether somebody may do something. Does not allocate.
-     *
-     * @param principal who
-     * @param right what
-     * @param name buffer of a resource's name, or of the beginning of several
-     * @param offset of the name
-     * @param length of the name
-     * @return true if a rule says so, or there are none
-     */
+    /** Returns whether a principal has a right on a resource name or name prefix. Does not allocate. */
     public boolean allows(
             final Principal principal, final Right right, final DirectBuffer name, final int offset, final int length) {
         return isOpen()
@@ -60,21 +51,12 @@ public final class AccessTable {
                 || allows(AccessRule.EVERYBODY, right, name, offset, length);
     }
 
-    /**
-     * Whether somebody may do what only an operator may.
-     *
-     * @param principal who
-     * @return true if a rule says so, or there are none
-     */
+    /** Returns whether a principal is an operator, or there are no rules. */
     public boolean mayOperate(final Principal principal) {
         return isOpen() || isOperator(principal.name());
     }
 
-    /**
-     * Names the first operator, who has every right. Where there are rules already, nothing changes: they decide.
-     *
-     * @param operator a principal's name
-     */
+    /** Gives the first operator every right. Does nothing if there are rules already. */
     public void found(final String operator) {
         if (isOpen()) {
             put(new AccessRule(operator, "", Right.ALL));
@@ -83,13 +65,20 @@ public final class AccessTable {
     }
 
     /**
-     * Changes a rule. First match: BAD_RULE; the last change repeated is answered as before, also to who is no operator since;
-     * NOT_ALLOWED (who asks is no operator, or is not named); REQUEST_MISMATCH; ACCESS_CHANGED (the rules are not those that the caller
-     * knows); TOO_MANY_RULES; LAST_OPERATOR (none would be left). What changes nothing is done, at the same revision.
+     * Applies a change. The first match decides:
+     * <ol>
+     * <li>{@code BAD_RULE};
+     * <li>success for a repeat of the last change, even if the requester is no longer an operator;
+     * <li>{@code NOT_ALLOWED} if the requester is anonymous or not an operator;
+     * <li>{@code REQUEST_MISMATCH};
+     * <li>{@code ACCESS_CHANGED} if the expected revision is not the current one;
+     * <li>{@code TOO_MANY_RULES};
+     * <li>{@code LAST_OPERATOR} if no operator would be left.
+     * </ol>
      *
-     * @param change to make
-     * @param asking who asks
-     * @return the rule that refused, or null: it is as was asked
+     * <p>A change without effect succeeds and keeps the revision.
+     *
+     * @return the refusal, or null on success
      */
     public LeaseVerdict change(final AccessChange change, final Principal asking) {
         if (!change.rule().isSound()) {
@@ -111,24 +100,16 @@ public final class AccessTable {
         return make(change);
     }
 
-    /**
-     * The rights that a principal has by one rule.
-     *
-     * @param principal its name, or everybody
-     * @param prefix of that rule
-     * @return a sum of bits, 0 if there is no such rule
-     */
+    /** Returns the rights of the rule with exactly this principal and prefix as a bit mask, or 0 if there is none. */
     public int rights(final String principal, final String prefix) {
         final int index = indexOf(principal, prefix);
         return index < 0 ? 0 : rules.get(index).rights();
     }
 
     /**
-     * Takes over the count and the last change of a snapshot.
+     * Restores the revision and the last change from a snapshot.
      *
-     * @param snapshotRevision of the rules
-     * @param snapshotLast the change that was made last
-     * @throws IllegalStateException if it is no count, or there are rules already
+     * @throws IllegalStateException if the revision is not positive, or the table is not new
      */
     public void restore(final long snapshotRevision, final AccessChange snapshotLast) {
         if (snapshotRevision < 1 || revision != 0 || !rules.isEmpty()) {
@@ -140,10 +121,9 @@ public final class AccessTable {
     }
 
     /**
-     * Takes over a rule of a snapshot, behind those taken over before.
+     * Restores the next rule from a snapshot.
      *
-     * @param rule of the snapshot
-     * @throws IllegalStateException if it can not stand there
+     * @throws IllegalStateException if the rule is invalid, out of order or one too many
      */
     public void restore(final AccessRule rule) {
         if (revision == 0 || !rule.isSound() || rules.size() >= RULES_MAX) {
@@ -213,7 +193,7 @@ public final class AccessTable {
         return own != null && right.isIn(own.rights(name, offset, length));
     }
 
-    /** Where a rule stands, or as a negative number less one, where it would. */
+    /** Binary search: returns the rule's index, or {@code -(insertion point) - 1}. */
     private int indexOf(final String principal, final String prefix) {
         int low = 0;
         int high = rules.size() - 1;

@@ -4,22 +4,21 @@ import io.fencegate.core.grant.ResourceName;
 import org.agrona.DirectBuffer;
 
 /**
- * With what the names of resources begin that somebody may use. Bytes are compared, as everywhere with names.
+ * The prefix of the resource names that a principal may use. Names are compared byte by byte.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  */
 public final class NamePrefix {
-    /** With which every name begins. */
+    /** The empty prefix, which matches every name. */
     public static final NamePrefix NONE = new NamePrefix("");
 
     private final String text;
     private final byte[] bytes;
 
     /**
-     * Keeps a prefix.
+     * Creates a prefix.
      *
-     * @param text the beginning of a name, or empty
-     * @throws IllegalArgumentException if no name begins so
+     * @throws IllegalArgumentException if the text is neither empty nor a valid resource name
      */
     public NamePrefix(final String text) {
         if (!text.isEmpty() && !ResourceName.isValid(text)) {
@@ -29,24 +28,16 @@ public final class NamePrefix {
         bytes = Utf8.bytes(text);
     }
 
-    /**
-     * Whether a name begins so. Does not allocate.
-     *
-     * @param name buffer that holds it
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return true if so
-     */
+    /** Returns whether a name starts with this prefix. Does not allocate. */
     public boolean isBeginningOf(final DirectBuffer name, final int offset, final int length) {
         return length >= bytes.length && Utf8.same(bytes, name, offset, bytes.length) == bytes.length;
     }
 
-    /** Whether every name begins so. @return true if it limits nobody */
+    /** Returns whether this prefix matches every name. */
     public boolean isEmpty() {
         return bytes.length == 0;
     }
 
-    /** As text. @return the beginning of a name, or empty */
     public String text() {
         return text;
     }

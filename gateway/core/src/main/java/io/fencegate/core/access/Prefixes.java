@@ -6,11 +6,11 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * The rules of one principal, as they are compared with names: by bytes. All prefixes that a name begins with stand on one
- * way: from the last prefix that is not behind the name, over each prefix's own longest prefix, to the shortest. So a name
- * is looked up in a few steps, however many rules there are.
+ * The rules of one principal, indexed for look-up by name. Entries are sorted by their bytes, and each links to the
+ * longest other entry that is a prefix of it. A look-up finds the last entry that does not sort after the name, and
+ * follows the links to the first that matches, so it takes few steps however many rules there are.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  */
 final class Prefixes {
     private final Entry[] entries;
@@ -33,7 +33,7 @@ final class Prefixes {
         }
     }
 
-    /** The rights that the rules give for a name: a sum of bits. Does not allocate. */
+    /** Returns the bit mask of the rights that the rules give for a name. Does not allocate. */
     int rights(final DirectBuffer name, final int offset, final int length) {
         int low = 0;
         int high = entries.length - 1;
@@ -52,7 +52,7 @@ final class Prefixes {
         return entry == null ? 0 : entry.rights;
     }
 
-    /** One rule, with the rights of the shorter prefixes that it begins with. */
+    /** One rule. Its rights include those of the shorter prefixes that it starts with. */
     private static final class Entry {
         private final byte[] prefix;
         private Entry shorter;

@@ -4,25 +4,19 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Text as the bytes by which names are compared, and secrets are hashed. Any thread. */
+/** UTF-8 encoding and comparison for the state machines. Thread-safe. */
 public final class Utf8 {
-    /** Of one char: a pair of them takes four bytes. */
+    /** The most bytes for one char; a surrogate pair takes four. */
     private static final int LENGTH_MAX = 3;
 
     private Utf8() {}
 
-    /**
-     * Encodes a text.
-     *
-     * @param text any
-     * @return its bytes, and no others
-     */
     public static byte[] bytes(final String text) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH_MAX * text.length()]);
         return Arrays.copyOf(buffer.byteArray(), buffer.putStringWithoutLengthUtf8(0, text));
     }
 
-    /** How many of the first bytes are those of a name, most of them at most. Does not allocate. */
+    /** Returns how many leading bytes equal those of a name, up to a limit. Does not allocate. */
     static int same(final byte[] bytes, final DirectBuffer name, final int offset, final int most) {
         int same = 0;
         while (same < most && name.getByte(offset + same) == bytes[same]) {

@@ -6,21 +6,20 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
 
 /**
- * The cold part of the resources, read by opens and refusals only: client and seal of each fence in a slot of its own, in
- * the order of the handles, and the names one after the other.
- *
+ * The cold part of the fence table, which only opens and refusals read: one slot per handle, and the names packed end
+ * to end.
  * <pre>
  *    0               8               16                                24              32
  *   +---------------+---------------+-------------+-------------+-----+---------------+
  *   |   clientId    |     seal      | incarnation | name offset | len |   refusals    |   one slot per handle
  *   +---------------+---------------+-------------+-------------+-----+---------------+
- *                                      16 bits       40 bits     8 bits
+ *                                       16 bits       40 bits    8 bits
  *   +----------------+---------+-------+----------------------+
  *   | name of 0      | of 1    | (gap) | of 3 ...             |   names; a removed one leaves a gap until compaction
  *   +----------------+---------+-------+----------------------+
  * </pre>
  *
- * <p>Lives in memory that its owner gives it. Handles are not checked here. One thread.
+ * <p>The owner supplies the memory and checks the handles. Not thread-safe.
  */
 final class FenceArena {
     private static final int CLIENT_ID_OFFSET = 0;
@@ -39,7 +38,7 @@ final class FenceArena {
 
     private static final long COMPACTABLE_LENGTH_MAX = 1L << Long.SIZE - 1 - HANDLE_BITS;
 
-    /** With this fraction free, compaction moves at most as many bytes for each new one. */
+    /** While 1/16 of the name space is free, compaction moves at most 16 bytes for each byte added. */
     private static final int SLACK_DIVISOR = 16;
 
     private final long slotsAddress;
@@ -54,13 +53,7 @@ final class FenceArena {
         this.nameBytesMax = nameBytesMax;
     }
 
-    /**
-     * Memory that an arena needs.
-     *
-     * @param capacity in resources
-     * @param nameBytesMax of all names together
-     * @return in bytes
-     */
+    /** Returns the bytes that an arena needs for {@code capacity} resources whose names total {@code nameBytesMax}. */
     static long length(final int capacity, final long nameBytesMax) {
         return slotsLength(capacity) + nameBytesMax;
     }
@@ -91,7 +84,7 @@ final class FenceArena {
         nameBytes += length;
     }
 
-    /** Removes the handle's name, if it has one, and begins its next incarnation. */
+    /** Removes the handle's name, if it has one, and starts its next incarnation. */
     void vacate(final int handle) {
         nameBytes -= nameLength(nameReference(handle));
         putName(handle, incarnation(handle) % INCARNATION_MAX + 1, 0, 0);
@@ -198,7 +191,7 @@ final class FenceArena {
         return (int) (reference & NAME_LENGTH_MASK);
     }
 
-    /** The memory now holds a copy of another arena's. */
+    /** Updates the on-heap fields after the memory was overwritten with a copy of another arena's. */
     void onCopied(final FenceArena original) {
         nameBytes = original.nameBytes;
         namesEnd = original.namesEnd;

@@ -4,10 +4,10 @@ import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Token;
 
 /**
- * Keeps a journal to one issuer: that of its fences at or above the token floor. Each fence stores its issuer's mark, so
- * the binding needs no state of its own, and a floor above every fence ends it.
+ * Binds a journal to one issuer: that of its fences at or above the token floor. Each fence stores its issuer's mark,
+ * so the binding needs no stored state of its own, and a floor above every fence ends it.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class IssuerBinding {
     /** External tokens may be this far above the floor, so that there is always room for a higher floor. */
@@ -21,12 +21,7 @@ public final class IssuerBinding {
     private long tokenHighest;
     private boolean hasForeignFence;
 
-    /**
-     * Finds the issuer of a table's fences.
-     *
-     * @param rule of the gateway
-     * @param fences with their floor set
-     */
+    /** Finds the issuer of a table's fences. The table's token floor must already be set. */
     public IssuerBinding(final IssuerRule rule, final FenceTable fences) {
         this.rule = rule;
         floor = fences.floor();
@@ -44,22 +39,12 @@ public final class IssuerBinding {
         return hasForeignFence;
     }
 
-    /**
-     * Checks a grant's issuer.
-     *
-     * @param seal of the grant
-     * @return whether it may raise a fence
-     */
+    /** Returns whether the issuer of the grant with this seal may raise a fence. */
     public boolean allows(final long seal) {
         return mark == UNBOUND ? rule.allows(seal) : seal == mark;
     }
 
-    /**
-     * Checks a token's form.
-     *
-     * @param token of a request
-     * @return whether this gateway's issuer can have issued it
-     */
+    /** Returns whether this gateway's issuer can have issued a token. */
     public boolean isWellFormed(final long token) {
         return rule.isExternal() ? token > 0 && token - floor <= RANGE : Token.isValid(token);
     }
@@ -74,12 +59,7 @@ public final class IssuerBinding {
         return !Issuer.isMark(mark, Issuer.Kind.COUNTER);
     }
 
-    /**
-     * Notes a new fence.
-     *
-     * @param token of the fence
-     * @param seal of its grant
-     */
+    /** Records a raised fence and the seal of its grant. */
     public void onRaised(final long token, final long seal) {
         tokenHighest = Math.max(tokenHighest, token);
         mark = rule.isExternal() ? seal : UNBOUND;

@@ -3,12 +3,12 @@ package io.fencegate.core.fence;
 import io.fencegate.core.grant.Issuer;
 
 /**
- * Whose tokens a gateway takes: the sequencer's, those of the first issuer of a kind, or those of one named issuer.
+ * Whose tokens a gateway accepts: the sequencer's, those of the first issuer of a kind, or those of one named issuer.
  *
  * <p>Immutable and thread-safe.
  *
- * @param kind of the external issuer, or null for the sequencer
- * @param issuer the only one allowed, or null
+ * @param kind the kind of external issuer, or null for the sequencer
+ * @param issuer the only issuer allowed, or null
  */
 public record IssuerRule(Issuer.Kind kind, Issuer issuer) {
     /** Only grants of the sequencer. */

@@ -6,10 +6,10 @@ import org.bouncycastle.crypto.macs.SipHash;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * Scatters names over the index: SipHash-2-4 under a seed that no client knows, so that nobody can choose names that
- * fall on one place. A hash never stands for a name; what is found by it is compared byte by byte.
+ * Hashes names for the {@link NameIndex} with SipHash-2-4. Clients do not know the seed, so they cannot choose
+ * colliding names. The index still compares the names themselves.
  *
- * <p>Does not allocate after construction. One thread.
+ * <p>Does not allocate after construction. Not thread-safe.
  */
 final class NameHash {
     private static final int KEY_LENGTH = 16;
@@ -26,13 +26,9 @@ final class NameHash {
     }
 
     /**
-     * Hashes a name.
+     * Returns the 64-bit hash of a name.
      *
-     * @param buffer holding the name
-     * @param offset of its first byte
-     * @param length in bytes, 1 to 128
-     * @return the hash, all 64 bits of it well mixed
-     * @throws IllegalArgumentException if no name has this length
+     * @throws IllegalArgumentException if the length is not 1 to 128 bytes
      */
     long hash(final DirectBuffer buffer, final int offset, final int length) {
         if (length < 1 || length > ResourceName.LENGTH_MAX) {

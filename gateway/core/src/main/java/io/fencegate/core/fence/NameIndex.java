@@ -8,11 +8,10 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the handle of a name: open addressing with linear probing, one int per place, at most two of three places taken.
- * Places are spread by a seeded hash, so a search looks at two places on average, whatever names
- * the clients choose.
+ * Maps names to handles: open addressing with linear probing, one int per bucket, and a load factor of at most 2/3. The
+ * hash is seeded, so a search probes two buckets on average, whatever names the clients choose.
  *
- * <p>Lives in memory that its owner gives it. One thread.
+ * <p>The owner supplies the memory. Not thread-safe.
  */
 final class NameIndex {
     private final long address;
@@ -29,12 +28,7 @@ final class NameIndex {
         UnsafeApi.setMemory(address, length(capacity), (byte) NO_HANDLE);
     }
 
-    /**
-     * Memory that an index needs.
-     *
-     * @param capacity in resources
-     * @return in bytes
-     */
+    /** Returns the bytes that an index needs for {@code capacity} resources. */
     static long length(final int capacity) {
         return places(capacity) * Integer.BYTES;
     }
@@ -86,7 +80,7 @@ final class NameIndex {
     }
 
     private long firstPlace(final DirectBuffer buffer, final int offset, final int length) {
-        // The upper half of the hash, as a fraction of 1, times the places: even for any number of places, no division.
+        // Multiply and shift: uniform for any bucket count, without a division.
         return (nameHash.hash(buffer, offset, length) >>> Integer.SIZE) * places >>> Integer.SIZE;
     }
 

@@ -18,14 +18,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
 
 /**
- * The fence table outside the heap: one allocation, taken at start and never grown, holding a cache line per resource
- * ({@link FenceSlotDescriptor}), what opens need beside it ({@link FenceArena}), and the index of the names
- * ({@link NameIndex}): 102 bytes per resource and its name.
+ * The off-heap {@link FenceTable}. One fixed allocation holds a cache line per resource ({@link FenceSlotDescriptor}),
+ * the fields that only opens need ({@link FenceArena}), and the {@link NameIndex}. A resource takes 102 bytes plus its
+ * name.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class OffHeapFenceTable implements FenceTable {
-    /** Most resources that a table can have room for. */
+    /** The largest capacity, in resources. */
     public static final int CAPACITY_MAX = 1 << 30;
 
     private final int capacity;
@@ -46,14 +46,14 @@ public final class OffHeapFenceTable implements FenceTable {
     private int vacantFirst = NO_HANDLE;
 
     /**
-     * Takes the memory.
+     * Allocates the table.
      *
-     * @param capacity in resources, 1 to {@link #CAPACITY_MAX}
-     * @param nameBytesMax of all names together, positive; the table is full when either is used up
-     * @param payloadLengthMax longest payload that is accepted, in bytes, positive
-     * @param nameSeed by which names are spread over the index: random, and known to no client; decides no verdict
+     * @param capacity the number of resources, 1 to {@link #CAPACITY_MAX}
+     * @param nameBytesMax the total length of all names, positive; the table is full when either limit is reached
+     * @param payloadLengthMax the longest accepted payload, in bytes, positive
+     * @param nameSeed the index's hash seed, random and unknown to clients; it affects no verdict
      * @throws IllegalArgumentException if a limit is out of range
-     * @throws OutOfMemoryError if the machine has no such memory
+     * @throws OutOfMemoryError if the memory cannot be allocated
      */
     public OffHeapFenceTable(
             final int capacity, final long nameBytesMax, final int payloadLengthMax, final long nameSeed) {
@@ -103,9 +103,9 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     /**
-     * Raises a fence that another table has decided, which may have had its vacant handles in another order.
+     * Raises a fence that another table has decided. That table may order its vacant handles differently, so the handle
+     * is given.
      *
-     * @param request the name and the grant
      * @param newHandle for a new resource: a vacant handle, or {@link #size()}
      * @return the resource's handle
      * @throws IllegalStateException if the token does not exceed the fence, or that handle is not available
@@ -130,16 +130,13 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     /**
-     * Takes a resource as it was when the gateway stopped; nobody owns it. Resources come in the order of their handles.
+     * Restores a resource's saved state, without an owner. Resources must be restored in handle order.
      *
-     * @param fence of the resource: its name and the grant
-     * @param lastToken of the last accepted record, 0 if there is none
-     * @param lastSequence of the last accepted record
-     * @param lastPayloadCrc of the last accepted record
-     * @param runningCrc over the payload CRCs of the fence's token
-     * @param lastRecord where the last accepted record stands
-     * @return the handle: the next in order
-     * @throws IllegalStateException if the resource is known, or the table is full
+     * @param fence the resource's name and the grant that raised its fence
+     * @param lastToken the token of the last accepted record, or 0 if there is none
+     * @param runningCrc the CRC over the payload CRCs of the writes under the fence's token
+     * @return the handle, which is the next unused one
+     * @throws IllegalStateException if the resource is already in the table, or the table is full
      */
     public int restore(
             final OpenRequest fence,
@@ -159,9 +156,8 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     /**
-     * Takes the next handle as vacant, in the order of {@link #restore}.
+     * Restores the next handle as vacant, in the order of {@link #restore}, and returns it.
      *
-     * @return the handle
      * @throws IllegalStateException if the table is full
      */
     public int restoreVacant() {
@@ -173,10 +169,9 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     /**
-     * Notes that a restored handle has had another name before.
+     * Records that a handle that was just restored has had another name before.
      *
-     * @param handle that was just restored
-     * @param token of the last fence that was reclaimed from it
+     * @param token the token of the last fence that was reclaimed from it
      */
     public void restoreReclaimed(final int handle, final long token) {
         reclaimedToken = Math.max(reclaimedToken, token);
@@ -374,17 +369,17 @@ public final class OffHeapFenceTable implements FenceTable {
         return size;
     }
 
-    /** Resources that this table has room for. @return from 1 */
+    /** Returns the maximum number of resources. */
     public int capacity() {
         return capacity;
     }
 
-    /** Bytes of names that this table has room for. @return from 1 */
+    /** Returns the maximum total length of all names, in bytes. */
     public long nameBytesMax() {
         return arena.nameBytesMax();
     }
 
-    /** Memory that this table took at start, outside the heap. @return in bytes */
+    /** Returns the off-heap memory that this table allocated, in bytes. */
     public long memoryLength() {
         return region.lengthTaken();
     }

@@ -3,25 +3,20 @@ package io.fencegate.core.fence;
 import org.agrona.UnsafeApi;
 
 /**
- * A piece of memory outside the heap, of any length, zeroed, and by that taken from the operating system at once. Its
- * users address it directly: an index of a buffer is an int, and the names of many resources are longer than 2 GiB.
+ * A block of off-heap memory. It is zeroed on allocation, which makes the operating system commit it at once. Users
+ * address it directly, because a buffer's index is an int and the names of many resources can exceed 2 GiB.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class OffHeapRegion implements AutoCloseable {
-    /** Every region starts at an address divisible by this: the length of a cache line. */
+    /** The alignment of a region's start: one cache line. */
     static final int ALIGNMENT = 64;
 
     private final long length;
     private final long address;
     private long allocation;
 
-    /**
-     * Takes the memory.
-     *
-     * @param length in bytes
-     * @throws OutOfMemoryError if there is none
-     */
+    /** Allocates {@code length} bytes, or throws {@link OutOfMemoryError}. */
     OffHeapRegion(final long length) {
         this.length = length;
         allocation = UnsafeApi.allocateMemory(length + ALIGNMENT);
@@ -29,27 +24,21 @@ final class OffHeapRegion implements AutoCloseable {
         UnsafeApi.setMemory(address, length, (byte) 0);
     }
 
-    /**
-     * Rounds up to the next multiple of {@link #ALIGNMENT}.
-     *
-     * @param value an address or a length
-     * @return the multiple
-     */
+    /** Rounds an address or a length up to a multiple of {@link #ALIGNMENT}. */
     static long align(final long value) {
         return (value + ALIGNMENT - 1) & -ALIGNMENT;
     }
 
-    /** Where the memory starts. @return an address divisible by {@link #ALIGNMENT} */
     long address() {
         return address;
     }
 
-    /** Memory taken. @return in bytes, with what was lost to alignment */
+    /** Returns the allocated bytes, including the padding for alignment. */
     long lengthTaken() {
         return length + ALIGNMENT;
     }
 
-    /** Gives the memory back; its addresses are dead from here on. */
+    /** Frees the memory. Its addresses must not be used afterwards. */
     @Override
     public void close() {
         if (allocation != 0) {

@@ -3,10 +3,10 @@ package io.fencegate.core.fence;
 import org.agrona.DirectBuffer;
 
 /**
- * The values of one open as plain fields, filled by whoever decoded it. The buffer is borrowed: it is valid only during
- * the call that is given this request.
+ * The decoded fields of one open. The name's buffer is borrowed, and is valid only during the call that receives this
+ * request.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Mutable and reused; not thread-safe.
  */
 public final class OpenRequest {
     private DirectBuffer nameBuffer;
@@ -16,14 +16,6 @@ public final class OpenRequest {
     private long clientId;
     private long seal;
 
-    /**
-     * Fills this request.
-     *
-     * @param buffer holding the name
-     * @param offset of the name's first byte
-     * @param length of the name in bytes
-     * @return this
-     */
     public OpenRequest name(final DirectBuffer buffer, final int offset, final int length) {
         nameBuffer = buffer;
         nameOffset = offset;
@@ -31,14 +23,6 @@ public final class OpenRequest {
         return this;
     }
 
-    /**
-     * Fills this request.
-     *
-     * @param token of the grant
-     * @param clientId of the grant
-     * @param seal of the grant
-     * @return this
-     */
     public OpenRequest grant(final long token, final long clientId, final long seal) {
         this.token = token;
         this.clientId = clientId;
@@ -46,32 +30,27 @@ public final class OpenRequest {
         return this;
     }
 
-    /** Buffer that holds the name. @return the buffer */
     public DirectBuffer nameBuffer() {
         return nameBuffer;
     }
 
-    /** Offset of the name in its buffer. @return in bytes */
     public int nameOffset() {
         return nameOffset;
     }
 
-    /** Length of the name. @return in bytes */
     public int nameLength() {
         return nameLength;
     }
 
-    /** Token of the grant. @return the token */
     public long token() {
         return token;
     }
 
-    /** Client of the grant. @return the clientId */
     public long clientId() {
         return clientId;
     }
 
-    /** Seal of the grant. @return the seal, 0 without a key */
+    /** Returns the grant's seal; 0 without a key. */
     public long seal() {
         return seal;
     }

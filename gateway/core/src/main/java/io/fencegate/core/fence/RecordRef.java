@@ -1,9 +1,9 @@
 package io.fencegate.core.fence;
 
 /**
- * Where a record stands: its identity (generation, position) and the journal's locator of it.
+ * A record's location in the journal: its identity (generation and position), and the journal's locator for it.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Mutable and reused; not thread-safe.
  */
 public final class RecordRef {
     /** The locator of a deletion, which is never read back. */
@@ -13,14 +13,6 @@ public final class RecordRef {
     private long position;
     private long locator;
 
-    /**
-     * Fills this reference.
-     *
-     * @param generation in which the record was written
-     * @param position of the record, from 1
-     * @param locator by which the journal finds it again
-     * @return this
-     */
     public RecordRef set(final long generation, final long position, final long locator) {
         this.generation = generation;
         this.position = position;
@@ -28,17 +20,17 @@ public final class RecordRef {
         return this;
     }
 
-    /** Generation in which the record was written. @return the generation */
+    /** Returns the generation in which the record was written. */
     public long generation() {
         return generation;
     }
 
-    /** Position of the record. @return from 1; 0 where there is none */
+    /** Returns the record's position, from 1; 0 if there is no record. */
     public long position() {
         return position;
     }
 
-    /** Locator of the record. @return as the journal gave it */
+    /** Returns the opaque value by which the journal finds the record. */
     public long locator() {
         return locator;
     }

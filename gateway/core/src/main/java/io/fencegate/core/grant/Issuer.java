@@ -6,13 +6,13 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
- * A source of fencing tokens other than the sequencer, written {@code kind:name}. Its grants carry its {@link #mark()} in
- * place of a seal. A mark prevents mistakes, but is no secret: anyone can compute it.
+ * A source of fencing tokens other than the sequencer, written {@code kind:name}. Its grants carry its {@link #mark()}
+ * in place of a seal. A mark prevents mistakes, but is no secret: anyone can compute it.
  *
  * <p>Immutable and thread-safe.
  *
- * @param kind what the tokens are
- * @param name tells apart the sources of one kind: 1 to 64 letters, digits, dots, hyphens and underscores
+ * @param kind the kind of token that it issues
+ * @param name distinguishes the issuers of one kind: 1 to 64 letters, digits, dots, hyphens and underscores
  */
 public record Issuer(Kind kind, String name) {
     /** The issuer of a bare number, as in {@code fencegate write --token}. */
@@ -23,7 +23,7 @@ public record Issuer(Kind kind, String name) {
 
     private static final int MARK_PREFIX = 0x4647_5800;
 
-    /** What an issuer's tokens are. The order is part of the mark, and never changes. */
+    /** The kind of token that an issuer issues. The ordinal is part of the mark, and never changes. */
     public enum Kind {
         /** The {@code czxid} of a ZooKeeper lock node. */
         ZOOKEEPER,
@@ -56,8 +56,8 @@ public record Issuer(Kind kind, String name) {
     /**
      * Validates the name.
      *
-     * @param kind what the tokens are
-     * @param name tells apart the sources of one kind: 1 to 64 letters, digits, dots, hyphens and underscores
+     * @param kind the kind of token that it issues
+     * @param name distinguishes the issuers of one kind: 1 to 64 letters, digits, dots, hyphens and underscores
      * @throws IllegalArgumentException if it is invalid
      */
     public Issuer {

@@ -18,7 +18,7 @@ public record Partition(int index, int count) {
     /** The largest number of partitions. */
     public static final int COUNT_MAX = 1024;
 
-    /** A gateway that has every name. */
+    /** The only partition of an unpartitioned gateway, which serves every name. */
     public static final Partition WHOLE = new Partition(0, 1);
 
     private static final long FNV_BASIS = 0xCBF2_9CE4_8422_2325L;

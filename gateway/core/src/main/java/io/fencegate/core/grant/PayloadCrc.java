@@ -16,7 +16,10 @@ public final class PayloadCrc {
     private static final int POLYNOMIAL_REVERSED = 0x82F63B78;
     private static final int BYTE_VALUES = 256;
 
-    /** One table for each byte of a word, the last byte's first, so that the four lookups do not wait for each other. */
+    /**
+     * Slicing-by-4: one table for each byte of a word, the last byte's first, so that the four look-ups are
+     * independent.
+     */
     private static final int[] TABLE = new int[Integer.BYTES * BYTE_VALUES];
 
     static {
@@ -35,11 +38,11 @@ public final class PayloadCrc {
     public PayloadCrc() {}
 
     /**
-     * CRC32C of a payload, on or off the heap.
+     * Computes the CRC-32C of a payload, on or off the heap.
      *
-     * @param buffer holding the payload; may be null if it is empty
-     * @param offset of its first byte
-     * @param length in bytes, from 0
+     * @param buffer the buffer containing the payload; may be null if the payload is empty
+     * @param offset the offset of the first byte
+     * @param length the length in bytes, from 0
      * @return the CRC, 0 for an empty payload
      * @throws IndexOutOfBoundsException if the payload does not lie within the buffer
      */
@@ -58,12 +61,11 @@ public final class PayloadCrc {
     }
 
     /**
-     * The running CRC after one more record: CRC32C over the CRCs of all payloads so far, four bytes each, the lowest
-     * first. Starts from 0.
+     * Adds one record to a running CRC: the CRC-32C over all payload CRCs so far, each as four little-endian bytes.
      *
-     * @param runningCrc before this record
-     * @param payloadCrc of this record
-     * @return after it
+     * @param runningCrc the value before this record; 0 for the first
+     * @param payloadCrc this record's payload CRC
+     * @return the value after this record
      */
     public static int fold(final int runningCrc, final int payloadCrc) {
         final int bits = ~runningCrc ^ payloadCrc;

@@ -18,19 +18,19 @@ public final class SealKey {
     /** Length of a key as text, in hexadecimal digits. */
     public static final int DIGITS = 2 * LENGTH;
 
-    // The first byte of everything that is MACed, so that a MAC made for one purpose never serves another. These
-    // numbers are part of the seal's format and never change.
+    // Every MAC input starts with a domain byte, so that a MAC made for one purpose never serves another. These values
+    // are part of the seal's format and never change.
 
-    /** First byte of a seal: opens a fence. */
+    /** A seal, which opens a fence. */
     static final byte DOMAIN_SEAL = 1;
 
-    /** First byte of a proof: shows that a grant was opened, opens nothing. */
+    /** A proof, which shows that a grant was opened but opens nothing. */
     static final byte DOMAIN_PROOF = 2;
 
-    /** First byte of a fingerprint: names a key. */
+    /** A fingerprint, which identifies a key. */
     static final byte DOMAIN_FINGERPRINT = 3;
 
-    /** First byte of the MAC of a change of keys: who may change them has the newest one. */
+    /** A key change, which must be signed with the newest key. */
     static final byte DOMAIN_CHANGE = 4;
 
     /** Internal: a reloadable source of a server's keys. */

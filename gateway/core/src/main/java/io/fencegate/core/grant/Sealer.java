@@ -30,7 +30,7 @@ public final class Sealer {
 
     private final byte[] message = new byte[NAME_OFFSET + ResourceName.LENGTH_MAX];
 
-    /** Each array is made for this sealer, and only read once it is here: whoever uses the MACs is one thread. */
+    /** Replaced as a whole by {@link #rekey}. Once published, the MACs are used by one thread only. */
     private volatile SipHash[] macs;
 
     private Sealer(final List<SealKey> keys) {

@@ -12,7 +12,7 @@ public enum Verdict {
     FOUND(4),
     /** The request has an unknown schema, template or version, or an invalid length, token or sequence. */
     MALFORMED(10),
-    /** The gateway is still recovering its journal. */
+    /** The gateway is still recovering its journal, or is a member of a replicated gateway that does not lead. */
     RECOVERING(11),
     /** The session has too many pending requests, or the journal cannot be opened for a replay now. */
     OVERLOADED(12),
@@ -20,7 +20,7 @@ public enum Verdict {
     SESSION_LIMIT(13),
     /** The seal does not belong to this token, client and resource. */
     BAD_SEAL(20),
-    /** The token is below the resource's fence or the gateway's token floor. */
+    /** The token is below the resource's fence or the gateway's token floor, or not above its reclaimed fences. */
     STALE_TOKEN(21),
     /** The token is the fence, but this client or this session does not own it. */
     NOT_OWNER(22),
@@ -40,7 +40,7 @@ public enum Verdict {
     TOO_LARGE(29),
     /** The payload does not match its CRC, or the journal is damaged where a replay reads. */
     CORRUPT_PAYLOAD(30),
-    /** No record was ever accepted for this resource. */
+    /** The resource has no accepted write, or was deleted. */
     NO_RECORD(31),
     /** Retention has removed a requested record. */
     TRIMMED(32),

@@ -10,30 +10,29 @@ import io.fencegate.core.lease.order.Name;
 import java.util.function.Consumer;
 
 /**
- * Remembers who asked what and was answered what, so that a repeated command is answered and not run again.
+ * Caches each client's requests with their responses, so that a repeated command gets its response again and does not
+ * run twice.
  *
- * <p>Bounds: so many clients, so many answers of each, and fewer of each where there are very many in all. A client that
- * holds a lease or waits is never forgotten; any other is when it was silent for a given log time. A request at or closely
- * below the highest forgotten one is refused: a late repeat can then prolong no newer lease and stand in no queue. Of a
- * client met for the first time, so is what is further back than it may have requests under way. Where several processes of
- * one holder take turns, this is known of the one whose answer was forgotten last; the late repeat of another one is run as
- * a new command, which can shorten or end no newer lease either.
+ * <p>The cache limits the number of clients and the responses per client, and keeps fewer per client when the total is
+ * very high. A client that holds a lease or waits is never evicted; any other is evicted after {@code answersKeptMs} of
+ * silence. Lowering a limit evicts nothing at once: a client above it loses two responses for each new one, and no new
+ * client is admitted while there are too many.
  *
- * <p>Where a limit falls, nothing is forgotten at once: a client of which more answers are remembered than may be loses two
- * with each new one, and no client is met while there are too many.
+ * <p>A request ID at or just below the highest evicted one is refused, so a late repeat can neither extend a newer
+ * lease nor join a queue. For a new client, that bound starts {@code answersPerClient} below its first request. If
+ * several processes share a client ID, the bound covers only the one whose response was evicted last. A late repeat
+ * from another runs as a new command, which still cannot shorten or end a newer lease.
  *
- * <p>What is forgotten is used again: it allocates only while it remembers more than ever before.
- *
- * <p>One thread.
+ * <p>Entries are pooled, so the cache allocates only when it grows past its previous peak. Not thread-safe.
  */
 final class AnswerCache {
-    /** Answers of one client that a new one drives out at most: the work of a command has a bound, whatever the limit was. */
+    /** The most responses that one new response evicts. It bounds a command's work after a limit was lowered. */
     private static final int FORGOTTEN_PER_ANSWER = 2;
 
-    /** Answers of all clients above which each keeps only {@link #ANSWERS_LEAST}: some 100 MB of memory. */
+    /** Above this total, about 100 MB of memory, each client keeps only {@link #ANSWERS_LEAST} responses. */
     private static final int ANSWERS_MAX = 1 << 18;
 
-    /** More than a client waits for at a time that asks one thing after the other. */
+    /** More than a client has in flight if it sends its commands one after another. */
     private static final int ANSWERS_LEAST = 16;
 
     private final Chain<Client> busy = new Chain<>();
@@ -52,7 +51,7 @@ final class AnswerCache {
         return clients.find(clientId);
     }
 
-    /** Begins to remember a client, or returns null where there is no room. */
+    /** Adds a new client, or returns null if the client limit is reached. */
     Client admit(final LeaseCommand command, final long logTimeMs) {
         final int clientsMax = limits.now().clients();
         if (clients.size() >= clientsMax && (!forgetOne(logTimeMs) || clients.size() >= clientsMax)) {
@@ -62,7 +61,7 @@ final class AnswerCache {
         return add(command.clientId(), command.principal(), forgottenHighest, false, logTimeMs);
     }
 
-    /** Remembers a client as a snapshot tells it. */
+    /** Adds a client with the given state, without checking the limit. */
     Client add(
             final long clientId,
             final Principal principal,
@@ -83,7 +82,7 @@ final class AnswerCache {
         return request;
     }
 
-    /** A request has its last answer: remembers it, and forgets older ones of its client above their count. */
+    /** Caches a request that has its final response, and evicts its client's oldest ones above the limit. */
     void answered(final Request request) {
         final Client client = request.client();
         client.answered(request);
@@ -96,13 +95,13 @@ final class AnswerCache {
         }
     }
 
-    /** Remembers an answer as a snapshot tells it, however many there are. */
+    /** Caches a response from a snapshot, ignoring the limits. */
     void restore(final Request request) {
         request.client().answered(request);
         answers++;
     }
 
-    /** A client gave a sign of life, or its leases and waits changed. */
+    /** Moves a client to the right list after a command, or after its leases or waits have changed. */
     void touch(final Client client, final long logTimeMs) {
         if (client.isListedAsBusy()) {
             if (client.isBusy()) {
@@ -115,7 +114,7 @@ final class AnswerCache {
         list(client, client.isBusy(), logTimeMs);
     }
 
-    /** Forgets the client that is silent the longest, if that is long enough. */
+    /** Evicts the client that has been idle the longest, if it has expired. Returns whether it did. */
     boolean forgetOne(final long logTimeMs) {
         final Client silent = idle.first();
         if (silent == null || logTimeMs - silent.idleSinceMs() < limits.now().answersKeptMs()) {
@@ -133,7 +132,7 @@ final class AnswerCache {
         return clients.size();
     }
 
-    /** Visits the clients in the order of a snapshot. */
+    /** Visits the clients in snapshot order. */
     void forEach(final Consumer<Client> visitor) {
         for (Client client = busy.first(); client != null; client = client.next()) {
             visitor.accept(client);

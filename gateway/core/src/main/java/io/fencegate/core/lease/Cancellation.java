@@ -6,10 +6,10 @@ import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.order.NameOrder;
 
 /**
- * Ends waits for their clients. An acquire that was sent before its cancellation and comes after it finds itself
- * cancelled: what a client was told to be cancelled is never granted.
+ * Cancels waits. An acquire that was sent before its cancellation but arrives after it is cancelled too, so an acquire
+ * that was reported as cancelled is never granted.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class Cancellation {
     private final AnswerCache cache;
@@ -21,7 +21,7 @@ final class Cancellation {
         this.leases = leases;
     }
 
-    /** Ends the wait that a command is about. Returns false if its acquire was answered otherwise, or is none. */
+    /** Cancels the wait that the command names. Returns false if there is no such acquire, or it ended otherwise. */
     boolean run(final Request cancel, final Lease lease, final long logTimeMs) {
         final Client client = cancel.client();
         final Request acquire = client.find(cancel.waitRequestId());

@@ -7,15 +7,15 @@ import io.fencegate.core.lease.order.Chain;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What is remembered of one client: its waits, and its last answers up to a count. As each process counts its requests
- * from a random start, those at or closely below the highest one whose answer was forgotten are known to be late repeats;
- * what is far from it comes from another process of the same holder, and is new. When it is forgotten it becomes another
- * client: {@link AnswerCache} keeps what it can use again.
+ * The sequencer's state for one client: its waits, its latest responses, and how its latest leases ended.
  *
- * <p>One thread.
+ * <p>Each process counts its request IDs from a random start. An ID at or just below the highest evicted one is
+ * therefore a late repeat, while a distant one is a new request from another process with the same client ID.
+ *
+ * <p>Pooled by {@link AnswerCache}. Not thread-safe.
  */
 final class Client extends Chain.Link<Client> {
-    /** More requests than one process ever sends, and so few that two random starts are never that close. */
+    /** More requests than a process ever sends, yet so few that two random starts are practically never this close. */
     private static final long REQUESTS_OF_PROCESS_MAX = 1L << 32;
 
     private static final int CAPACITY_KEPT = 4096;
@@ -32,7 +32,7 @@ final class Client extends Chain.Link<Client> {
     private int leases;
     private int waits;
 
-    /** It is this client from now on, without lease and wait. */
+    /** Initializes this entry for a client without leases or waits. */
     Client of(final long id, final Principal principal, final long forgottenHighest) {
         this.id = id;
         this.principal = principal;
@@ -41,7 +41,7 @@ final class Client extends Chain.Link<Client> {
         return this;
     }
 
-    /** It is no client any more. Takes the same time however much it asked. */
+    /** Clears this entry, and moves its requests to the free list. */
     void end(final Chain<Request> requestsFree) {
         requests.clear();
         shrink();
@@ -70,7 +70,7 @@ final class Client extends Chain.Link<Client> {
     }
 
     boolean hasForgotten(final long requestId) {
-        // A difference, not a comparison: the count starts at random and may run over.
+        // Subtract instead of comparing, because request IDs start at random and may wrap around.
         final long behind = forgottenHighest - requestId;
         return behind >= 0 && behind < REQUESTS_OF_PROCESS_MAX;
     }
@@ -79,17 +79,17 @@ final class Client extends Chain.Link<Client> {
         requests.put(request.id(), request);
     }
 
-    /** A request of this client has its last answer, and is remembered. */
+    /** Appends a request that has its final response. */
     void answered(final Request request) {
         answered.append(request);
     }
 
-    /** How many answers are remembered. */
+    /** Returns the number of cached responses. */
     int answers() {
         return answered.size();
     }
 
-    /** Forgets the request that was answered first, and returns it. */
+    /** Evicts and returns the request with the oldest response. */
     Request forgetOldest() {
         final Request oldest = answered.poll();
         requests.remove(oldest.id());
@@ -100,14 +100,14 @@ final class Client extends Chain.Link<Client> {
         return oldest;
     }
 
-    /** A map keeps the memory of its best days: who once had many waits must not. */
+    /** A map keeps its peak capacity, which a client that once had many waits would otherwise never release. */
     private void shrink() {
         if (requests.capacity() > CAPACITY_KEPT && requests.size() < requests.capacity() / 8) {
             requests.compact();
         }
     }
 
-    /** Whether a request is one that its process may have sent before another: close below it. */
+    /** Returns whether a request ID is just below another, so that the same process may have sent it earlier. */
     static boolean isBehind(final long requestId, final long other) {
         final long behind = other - requestId;
         return behind > 0 && behind < REQUESTS_OF_PROCESS_MAX;
@@ -117,7 +117,7 @@ final class Client extends Chain.Link<Client> {
         return answered.first();
     }
 
-    /** The request that was answered last, or null. */
+    /** Returns the request with the newest response, or null. */
     Request lastAnswered() {
         return answered.last();
     }

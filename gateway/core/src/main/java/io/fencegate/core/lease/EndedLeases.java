@@ -4,10 +4,10 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.lease.command.LeaseLimits;
 
 /**
- * How the latest leases of one client ended, so that it can be told when it asks for one of them too late. Takes no
- * memory until the first one ends, and keeps it for the next client.
+ * A ring buffer of how one client's latest leases ended, for the response to a late renewal or release. It allocates
+ * when the first lease ends, and keeps that memory when the client's entry is reused.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class EndedLeases {
     private static final int KEPT = LeaseLimits.ENDS_PER_CLIENT;
@@ -32,13 +32,12 @@ final class EndedLeases {
         }
     }
 
-    /** Forgets them all. */
     void clear() {
         size = 0;
         oldest = 0;
     }
 
-    /** How the lease of a token ended, or UNKNOWN. */
+    /** Returns how the lease with a token ended, or {@code UNKNOWN}. */
     LeaseEnd of(final long token) {
         for (int i = 0; i < size; i++) {
             if (tokens[i] == token) {
@@ -48,7 +47,7 @@ final class EndedLeases {
         return LeaseEnd.UNKNOWN;
     }
 
-    /** Tells them, the oldest first. */
+    /** Visits the entries, oldest first. */
     void visit(final LeaseStateVisitor visitor) {
         for (int i = 0; i < size; i++) {
             final int slot = (oldest + i) % KEPT;

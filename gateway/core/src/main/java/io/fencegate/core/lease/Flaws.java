@@ -11,14 +11,12 @@ import io.fencegate.core.lease.command.LeaseLimits;
 import org.agrona.DirectBuffer;
 
 /**
- * What can be wrong with a command by itself, whatever the leases are like: with its values, or with who asks.
- *
- * <p>Pure functions; any thread.
+ * Validates a command's arguments and its principal's rights, which do not depend on the leases. Each check returns the
+ * refusal, or null if the command is valid.
  */
 final class Flaws {
     private Flaws() {}
 
-    /** The rule that refuses a command, or null. */
     static LeaseVerdict of(final CommandKind kind, final LeaseCommand command, final AccessTable access) {
         if (kind != CommandKind.SET_FLOOR && !isName(command)) {
             return LeaseVerdict.BAD_NAME;
@@ -39,12 +37,10 @@ final class Flaws {
         return ofAsking(kind.right(), command, access);
     }
 
-    /** The rule that refuses to describe a resource, or null. */
     static LeaseVerdict ofDescribe(final LeaseCommand command, final AccessTable access) {
         return isName(command) ? ofAsking(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
     }
 
-    /** The rule that refuses to watch what begins so, or null. */
     static LeaseVerdict ofWatch(final LeaseCommand command, final AccessTable access) {
         return isPrefix(command) ? ofAsking(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
     }
@@ -63,7 +59,7 @@ final class Flaws {
                 && ResourceName.isValid(buffer, command.nameOffset(), command.nameLength());
     }
 
-    /** The beginning of a name may be empty, and may end within a character. */
+    /** A prefix may be empty, and may end within a character. */
     private static boolean isPrefix(final LeaseCommand command) {
         return isWithin(command.nameBuffer(), command.nameOffset(), command.nameLength())
                 && command.nameLength() >= 0

@@ -6,12 +6,12 @@ import io.fencegate.core.lease.command.Label;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The label and principal of each client that a {@link LeaseTable} remembers. Labels never affect a verdict.
+ * The label and principal of each client that a {@link LeaseTable} knows. Labels never affect a verdict.
  *
  * <p>An acquire replaces its client's label. Other commands only supply a missing one, because any process that has a
  * ticket sends them under the holder's client ID. An empty label replaces nothing.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class Holders {
     private final AnswerCache clients;

@@ -6,10 +6,10 @@ import io.fencegate.core.lease.order.Name;
 import io.fencegate.core.lease.order.NameTree;
 
 /**
- * A live lease and the queue behind it. When the head of the queue is granted the resource, this object goes on with
- * the new holder and token. When it is over it becomes another lease: {@link Succession} keeps what it can use again.
+ * A lease and its queue of waiters. On a hand-over to a waiter, the same object continues with the new holder and
+ * token.
  *
- * <p>One thread.
+ * <p>Pooled by {@link Succession}. Not thread-safe.
  */
 final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
     private final Chain<Request> queue = new Chain<>();
@@ -20,13 +20,13 @@ final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
     private long deadlineMs;
     private int slot;
 
-    /** It is the lease of this resource from now on. */
+    /** Initializes this entry for a resource. */
     Lease of(final Name name) {
         this.name = name.hold();
         return this;
     }
 
-    /** It is no lease any more. */
+    /** Clears this entry before it returns to the pool. */
     void end() {
         name.letGo();
         name = null;
@@ -41,7 +41,7 @@ final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
     }
 
     /**
-     * Lets it run for some time from now, but never shortens it: a late repeat can hurt nobody.
+     * Moves the deadline to {@code runMs} from now. It never moves back, so a late repeat is harmless.
      *
      * @return whether the deadline moved
      */
@@ -58,7 +58,7 @@ final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
         return holder == client && this.token == token;
     }
 
-    /** Place of a wait in the queue, from 1. */
+    /** Returns a wait's position in the queue, from 1. */
     int place(final Request wait) {
         int place = 1;
         for (Request ahead = queue.first(); ahead != wait; ahead = ahead.next()) {

@@ -19,20 +19,15 @@ import io.fencegate.core.lease.watch.WatchTable;
 import org.agrona.DirectBuffer;
 
 /**
- * All that the sequencer's answers depend on, besides the limits that it began with: told to a snapshot, and taken over from one.
+ * The sequencer's replicated state, as a snapshot saves and restores it. Responses depend only on this and on the
+ * initial limits.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  *
- * @param clock of the log
  * @param tokens the sequence from which the table grants
- * @param table of the leases
  */
 public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table) {
-    /**
-     * Tells the whole state.
-     *
-     * @param visitor that is told
-     */
+    /** Passes the whole state to a visitor. */
     public void visit(final LeaseStateVisitor visitor) {
         visitor.onClock(clock.leadershipTermId(), clock.timestampMs(), clock.logTimeMs());
         visitor.onTokens(tokens.termOffset(), tokens.leadershipTermId(), tokens.serial());
@@ -45,10 +40,10 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
     }
 
     /**
-     * Takes over a state that is told to it; clock and tokens forget theirs. It throws {@link IllegalStateException} at
-     * the first thing told that no state has: the snapshot is corrupt, and this state must not be used any more.
+     * Returns a visitor that restores one whole state, overwriting the clock and the tokens. The visitor throws
+     * {@link IllegalStateException} at the first inconsistency; the snapshot is then corrupt, and this state must not
+     * be used.
      *
-     * @return a visitor to be told one whole state
      * @throws IllegalStateException if the table is not empty
      */
     public LeaseStateVisitor restorer() {
@@ -84,7 +79,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
         });
     }
 
-    /** Builds the state up as it is told. */
+    /** Rebuilds the state from a snapshot's entries. */
     private static final class Restorer implements LeaseStateVisitor {
         private final LogClock clock;
         private final TokenSequence tokens;
@@ -220,7 +215,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
             return cache.remember(owner, kind, command, name);
         }
 
-        /** Most of what tells of a client tells of one resource: its name is kept once. */
+        /** A client's consecutive responses mostly concern one resource, so they share one copy of its name. */
         private Name nameOf(final Client owner, final DirectBuffer buffer, final int offset, final int length) {
             final Request before = owner.lastAnswered();
             return before != null && NameOrder.isSame(before.name(), buffer, offset, length)

@@ -13,96 +13,85 @@ import io.fencegate.core.lease.order.TokenSequence;
 import org.agrona.DirectBuffer;
 
 /**
- * Is told a whole state, as a snapshot holds it, in this order: the clock, the tokens, the counts of events, the limits if
- * they were changed, the count of rules and every rule of who may do what if there is one, every client followed by how its leases ended and by its answers, every lease followed by its waits in the order of their queue,
- * every watch. The same state is always told in the same
- * order. What was told to a writer of snapshots, told again to {@link LeaseState#restorer()}, gives an equal state.
+ * Receives the sequencer's whole state, in snapshot order:
+ * <ol>
+ * <li>the clock, the tokens and the event counters;
+ * <li>the limits, if they were ever changed;
+ * <li>the access revision and each rule, if there are rules;
+ * <li>each client, followed by its ended leases and its cached responses;
+ * <li>each lease, followed by its waits in queue order;
+ * <li>each watch.
+ * </ol>
  *
- * <p>Called by the thread that drives the lease table, which must not be called back. Times are milliseconds of log
- * time.
+ * <p>Equal states are visited in the same order. Repeating the calls on {@link LeaseState#restorer()} gives an equal
+ * state.
+ *
+ * <p>Called by the thread that drives the lease table, and must not call the table. Times are milliseconds of log time.
+ * Commands and names are valid only during the call.
  */
 public interface LeaseStateVisitor {
     /**
-     * The clock. Once.
+     * The log clock.
      *
-     * @param leadershipTermId of the last timestamp, or {@link LogClock#NO_TERM}
+     * @param leadershipTermId the term of the last timestamp, or {@link LogClock#NO_TERM}
      * @param timestampMs the last timestamp, in milliseconds of the leader's wall clock
-     * @param logTimeMs log time
      */
     void onClock(long leadershipTermId, long timestampMs, long logTimeMs);
 
     /**
-     * The tokens. Once.
+     * The token sequence.
      *
-     * @param termOffset what is added to the leadership term
-     * @param leadershipTermId current term, or {@link TokenSequence#NO_TERM}
-     * @param serial of the last token issued, 0 if none
+     * @param termOffset added to the leadership term to give a token's term
+     * @param leadershipTermId the current term, or {@link TokenSequence#NO_TERM}
+     * @param serial the serial of the last token issued, or 0 if there is none
      */
     void onTokens(long termOffset, long leadershipTermId, long serial);
 
     /**
-     * The counts of events. Once.
+     * The event counters.
      *
-     * @param revision lease events so far
-     * @param watchNumberLast number of the watch that was asked for last, 0 if there was none
+     * @param revision the number of lease events so far
+     * @param watchNumberLast the number of the newest watch, or 0 if there has been none
      */
     void onEvents(long revision, long watchNumberLast);
 
     /**
-     * The limits. Once, if they were ever changed: else they are those that every node begins with.
+     * The current limits. Omitted while they are the initial ones.
      *
-     * @param limits as they are now
-     * @param revision how often they changed, from 1
-     * @param lastClientId of the latest change
-     * @param lastRequestId of the latest change
+     * @param revision the number of changes, from 1
+     * @param lastClientId the client ID of the latest change
+     * @param lastRequestId the request ID of the latest change
      */
     void onLimits(LeaseLimits limits, long revision, long lastClientId, long lastRequestId);
 
     /**
-     * The count of the rules' changes. Once, if there are rules.
+     * The revision of the access rules. Omitted if there are no rules.
      *
-     * @param revision how often they changed, from 1
-     * @param last the change that a command made last, or {@link AccessChange#NONE}
+     * @param revision the number of changes, from 1
+     * @param last the latest change by a command, or {@link AccessChange#NONE}
      */
     void onAccess(long revision, AccessChange last);
 
-    /**
-     * A rule, behind those told before.
-     *
-     * @param rule of who may do what
-     */
+    /** The next access rule. */
     void onRule(AccessRule rule);
 
     /**
      * A client.
      *
-     * @param clientId its identity
-     * @param principal whose it is
-     * @param forgottenHighest requests up to this one are not run again
-     * @param busy whether it holds a lease or waits
-     * @param idleSinceMs since when it is not busy; meaningless while it is
+     * @param forgottenHighest the highest evicted request ID; requests up to it are not run again
+     * @param busy whether the client holds a lease or waits
+     * @param idleSinceMs when it became idle; meaningless while it is busy
      */
     void onClient(long clientId, Principal principal, long forgottenHighest, boolean busy, long idleSinceMs);
 
-    /**
-     * How a lease of the last client told ended, the oldest first.
-     *
-     * @param token of the lease
-     * @param end how
-     */
+    /** How a lease of the preceding client ended. The oldest comes first. */
     void onEnded(long token, LeaseEnd end);
 
     /**
-     * A request of the last client told, with its last answer.
+     * A cached request of the preceding client. The parameters after the command are its response.
      *
-     * @param kind of the command
-     * @param command its content; its name's buffer is borrowed for the call
-     * @param verdict the answer: anything but QUEUED
-     * @param holder in the answer
-     * @param token in the answer
-     * @param ttlMs in the answer
-     * @param deadlineMs until when what the answer tells of lasts
-     * @param end in the answer
+     * @param verdict any verdict but {@code QUEUED}
+     * @param deadlineMs the deadline of the lease that the response reports
      */
     void onAnswer(
             CommandKind kind,
@@ -114,34 +103,23 @@ public interface LeaseStateVisitor {
             long deadlineMs,
             LeaseEnd end);
 
-    /**
-     * A lease.
-     *
-     * @param holder its client, told before
-     * @param token of the lease
-     * @param ttlMs its time to live
-     * @param deadlineMs when it ends
-     * @param name buffer of the resource's name, borrowed for the call
-     * @param offset of the name
-     * @param length of the name
-     */
+    /** A lease, whose holder is the ID of a client that was visited before. */
     void onLease(long holder, long token, long ttlMs, long deadlineMs, DirectBuffer name, int offset, int length);
 
     /**
-     * A wait for the last lease told, behind those told before.
+     * The next wait for the preceding lease.
      *
-     * @param acquire the command that waits, of a client told before; its name's buffer is borrowed for the call
-     * @param deadlineMs when the wait ends
-     * @param order of this wait among all, rising as they came
+     * @param acquire the waiting command, from a client that was visited before
+     * @param deadlineMs when the wait times out
+     * @param order the wait's arrival order among all waits
      */
     void onWait(LeaseCommand acquire, long deadlineMs, long order);
 
     /**
-     * A watch, behind those told before.
+     * The next watch.
      *
-     * @param number of the watch
-     * @param command clientId, requestId and principal of the watch, and its prefix for a name, borrowed for the call
-     * @param sessionId to which it is bound
+     * @param command the watch's client ID, request ID and principal, with its prefix as the name
+     * @param sessionId the session that it is bound to
      */
     void onWatch(long number, LeaseCommand command, long sessionId);
 }

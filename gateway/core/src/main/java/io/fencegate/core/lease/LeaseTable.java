@@ -22,19 +22,27 @@ import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 
 /**
- * The law of the sequencer: who holds which lease, who waits for it, and what was answered.
+ * The sequencer's lease state machine: who holds each lease, who waits for it, and the cached responses.
  *
- * <p>Every command gets one answer, through {@link LeaseAnswers}; answers to other requests may come beside it, pushed to
- * clients whose waits ended. First match of: BAD_NAME, TTL_OUT_OF_RANGE, WAIT_OUT_OF_RANGE; NOT_ALLOWED; TOO_MANY_CLIENTS;
- * a repeat gets the latest answer of the first one, or REQUEST_MISMATCH; REQUEST_TOO_OLD; and then what the command's own
- * rules say. Before all of it, {@link #isOwner} tells whether the caller may speak for its clientId. A lease or wait is
- * over from its deadline on. That shows at once to whoever asks for its resource; all others are ended by {@link #sweep}.
- * Who drives the table calls it before each command with a small amount of work, and regularly where no commands come.
+ * <p>Each command gets one response through {@link LeaseAnswers}. It may also cause responses to clients whose waits it
+ * ends. The caller first checks {@link #isOwner}. Then the first match decides:
+ * <ol>
+ * <li>{@code BAD_NAME}, {@code TTL_OUT_OF_RANGE}, {@code WAIT_OUT_OF_RANGE};
+ * <li>{@code NOT_ALLOWED};
+ * <li>{@code TOO_MANY_CLIENTS};
+ * <li>for a repeated request ID, the latest response to the original, or {@code REQUEST_MISMATCH};
+ * <li>{@code REQUEST_TOO_OLD};
+ * <li>the command's own rules.
+ * </ol>
  *
- * <p>Deterministic: the same commands at the same log times give the same answers in the same order, also across a
- * snapshot. No command throws. Log time must never fall. The answers must not call back. Once it has held as many leases,
- * requests and clients as it will hold at once, no acquire, renew, release, or end of a wait or lease allocates. One
- * thread.
+ * <p>A lease or wait is expired from its deadline on. A command for its resource sees that at once; otherwise
+ * {@link #sweep} removes it. The caller runs a short sweep before each command, and sweeps regularly when there are
+ * none.
+ *
+ * <p>Deterministic: the same commands at the same log times give the same responses in the same order, also across a
+ * snapshot. No command throws. Log time must never decrease, and the sinks must not call the table. Once the numbers of
+ * leases, requests and clients have reached their peak, acquires, renewals, releases and expiries do not allocate. Not
+ * thread-safe.
  */
 public final class LeaseTable {
     private final LiveLimits limits;
@@ -47,28 +55,21 @@ public final class LeaseTable {
     private final Cancellation cancellation;
     private final NamePool names = new NamePool();
 
-    /**
-     * An empty table.
-     *
-     * @param limits of the table, which may change
-     * @param tokens the sequence from which it grants; nobody else may take tokens from it
-     * @param answers where it speaks
-     * @param events where it tells those who watch
-     */
+    /** Creates an empty table that treats every waiter as connected. */
     public LeaseTable(
             final LiveLimits limits, final TokenSequence tokens, final LeaseAnswers answers, final LeaseEvents events) {
         this(limits, tokens, answers, events, clientId -> true);
     }
 
     /**
-     * An empty table that hands a lease to the first connected waiter. The others keep their places; if none is connected,
-     * the first one gets it.
+     * Creates an empty table that hands a lease to the first connected waiter. The others keep their queue positions.
+     * If none is connected, the first waiter gets the lease.
      *
-     * @param limits of the table
-     * @param tokens to grant
+     * @param limits the table's limits, which may change
+     * @param tokens the source of tokens, which nothing else may draw from
      * @param answers receives the responses
-     * @param events receives what watchers see
-     * @param isConnected by clientId; it must depend on the log alone
+     * @param events receives the events for watches
+     * @param isConnected tests a client ID; the result must depend only on the log
      */
     public LeaseTable(
             final LiveLimits limits,
@@ -86,13 +87,15 @@ public final class LeaseTable {
     }
 
     /**
-     * Asks for a lease: GRANTED; to its holder its own grant again, prolonged; else QUEUED if it waits, or DENIED. Or
-     * TOO_MANY_LEASES, TOO_MANY_WAITERS_FOR_RESOURCE, TOO_MANY_WAITERS, TOKENS_EXHAUSTED. A wait ends with GRANTED (the
-     * lease then runs {@link LeaseLimits#PUSHED_RUN_MAX_MS} at most, until the holder renews or acquires it),
-     * WAIT_TIMED_OUT or TOKENS_EXHAUSTED, to the same request.
+     * Acquires a lease. The response is {@code GRANTED}, or if another client holds it, {@code QUEUED} with a wait and
+     * {@code DENIED} without. The holder gets its own grant again, extended. The refusals are {@code TOO_MANY_LEASES},
+     * {@code TOO_MANY_WAITERS_FOR_RESOURCE}, {@code TOO_MANY_WAITERS} and {@code TOKENS_EXHAUSTED}.
      *
-     * @param command name, ttlMs, waitMs (0: does not wait)
-     * @param logTimeMs now
+     * <p>A wait ends with a second response to the same request: {@code GRANTED}, {@code WAIT_TIMED_OUT},
+     * {@code NOT_ALLOWED} or {@code TOKENS_EXHAUSTED}. A lease granted to a waiter lasts at most
+     * {@link LeaseLimits#PUSHED_RUN_MAX_MS} until the holder renews or acquires it.
+     *
+     * @param command uses the name, {@code ttlMs} and {@code waitMs} (0 for no wait)
      */
     public void acquire(final LeaseCommand command, final long logTimeMs) {
         final Client client = admit(CommandKind.ACQUIRE, command, logTimeMs);
@@ -121,10 +124,10 @@ public final class LeaseTable {
     }
 
     /**
-     * Prolongs a lease, and never shortens it: RENEWED, or LEASE_LOST with how the lease ended and whose it is now.
+     * Extends a lease, and never shortens it. The response is {@code RENEWED}, or {@code LEASE_LOST} with how the lease
+     * ended and who holds it now.
      *
-     * @param command name, token, ttlMs
-     * @param logTimeMs now
+     * @param command uses the name, {@code token} and {@code ttlMs}
      */
     public void renew(final LeaseCommand command, final long logTimeMs) {
         final Client client = admit(CommandKind.RENEW, command, logTimeMs);
@@ -143,10 +146,9 @@ public final class LeaseTable {
     }
 
     /**
-     * Ends a lease: RELEASED or LEASE_LOST. The head of the queue is granted next.
+     * Releases a lease, and grants it to the next waiter. The response is {@code RELEASED} or {@code LEASE_LOST}.
      *
-     * @param command name, token
-     * @param logTimeMs now
+     * @param command uses the name and {@code token}
      */
     public void release(final LeaseCommand command, final long logTimeMs) {
         final Client client = admit(CommandKind.RELEASE, command, logTimeMs);
@@ -165,11 +167,11 @@ public final class LeaseTable {
     }
 
     /**
-     * Ends a wait: CANCELLED, and from then on WAIT_CANCELLED is the answer to its acquire; or NOT_WAITING. An acquire
-     * that has not come yet, but may have been sent before this command, is cancelled as well: it will never be granted.
+     * Cancels a wait. The response is {@code CANCELLED}, after which the acquire's response is {@code WAIT_CANCELLED},
+     * or {@code NOT_WAITING}. An acquire that has not arrived yet, but may have been sent before this command, is
+     * cancelled too and will never be granted.
      *
-     * @param command name, waitRequestId
-     * @param logTimeMs now
+     * @param command uses the name and {@code waitRequestId}
      */
     public void cancelWait(final LeaseCommand command, final long logTimeMs) {
         final Client client = admit(CommandKind.CANCEL_WAIT, command, logTimeMs);
@@ -187,11 +189,11 @@ public final class LeaseTable {
     }
 
     /**
-     * Ends a lease whoever holds it, if the token is its own: REVOKED, with a fresh token that has no lease; the head of
-     * the queue is granted next. Or LEASE_LOST with the current token, TOKENS_EXHAUSTED.
+     * Revokes any client's lease if the token matches, and grants it to the next waiter. The response is
+     * {@code REVOKED} with a fresh token that has no lease, {@code LEASE_LOST} with the current token, or
+     * {@code TOKENS_EXHAUSTED}.
      *
-     * @param command name, token
-     * @param logTimeMs now
+     * @param command uses the name and {@code token}
      */
     public void revoke(final LeaseCommand command, final long logTimeMs) {
         final Client client = admit(CommandKind.REVOKE, command, logTimeMs);
@@ -209,13 +211,13 @@ public final class LeaseTable {
     }
 
     /**
-     * Raises the floor of the tokens above one that another life of the sequencer issued: FLOOR_RAISED, or FLOOR_KEPT if
-     * the next token is above it already. Or BAD_SEAL, TOKENS_EXHAUSTED; MALFORMED if it is no token.
+     * Raises the token floor above a token that an earlier incarnation of the sequencer issued. The response is
+     * {@code FLOOR_RAISED}, or {@code FLOOR_KEPT} if the next token is already higher. The refusals are
+     * {@code BAD_SEAL}, {@code TOKENS_EXHAUSTED}, and {@code MALFORMED} for an invalid token.
      *
-     * @param kind RAISE_FLOOR, with a name, provenClientId and proof; or SET_FLOOR: an operator's word, without these
-     * @param command token
-     * @param isProven whether the proof, or the operator's word, is to be believed
-     * @param logTimeMs now
+     * @param kind {@code RAISE_FLOOR}, which has a name and a gateway's proof, or an operator's {@code SET_FLOOR}
+     * @param command uses {@code token}
+     * @param isProven whether the caller has verified the proof, or trusts the operator
      */
     public void raiseFloor(
             final CommandKind kind, final LeaseCommand command, final boolean isProven, final long logTimeMs) {
@@ -228,7 +230,7 @@ public final class LeaseTable {
         cache.touch(client, logTimeMs);
     }
 
-    /** Says who holds a resource. Or BAD_NAME, NOT_ALLOWED. Not remembered. @param command name @param logTimeMs now */
+    /** Reports who holds the named resource, or refuses with {@code BAD_NAME} or {@code NOT_ALLOWED}. Not cached. */
     public void describe(final LeaseCommand command, final long logTimeMs) {
         final LeaseVerdict flaw = Flaws.ofDescribe(command, access);
         if (flaw != null) {
@@ -250,12 +252,13 @@ public final class LeaseTable {
     }
 
     /**
-     * Asks to be told what happens to leases, through {@link LeaseEvents}. Or BAD_NAME, NOT_ALLOWED (the watch
-     * ends, if it stands), REQUEST_MISMATCH, REQUEST_TOO_OLD (it stands in a newer session), TOO_MANY_WATCHES. The same
-     * request again is the same watch.
+     * Starts a watch, whose events go to {@link LeaseEvents}. A repeated request refers to the same watch. The refusals
+     * are {@code BAD_NAME}, {@code NOT_ALLOWED} (which also ends the principal's existing watch),
+     * {@code REQUEST_MISMATCH}, {@code REQUEST_TOO_OLD} (the watch is bound to a newer session) and
+     * {@code TOO_MANY_WATCHES}.
      *
-     * @param command with a prefix for a name, which may be empty
-     * @param sessionId in which it came; sessions are numbered as they open
+     * @param command its name is the prefix to watch, and may be empty
+     * @param sessionId the command's session; session IDs increase
      */
     public void watch(final LeaseCommand command, final long sessionId) {
         final LeaseVerdict flaw = Flaws.ofWatch(command, access);
@@ -268,7 +271,11 @@ public final class LeaseTable {
         }
     }
 
-    /** Ends a watch, if it stands. Or NOT_ALLOWED: it is another's. @param command watchRequestId in place of a wait's */
+    /**
+     * Ends a watch if it exists, or refuses with {@code NOT_ALLOWED} if it is another principal's.
+     *
+     * @param command its {@code waitRequestId} is the watch's request ID
+     */
     public void unwatch(final LeaseCommand command) {
         final long watchRequestId = command.waitRequestId();
         if (watches.unwatch(command.clientId(), watchRequestId, command.principal())) {
@@ -278,20 +285,20 @@ public final class LeaseTable {
         }
     }
 
-    /** A session closed: its watches end, its clients' leases and waits do not. @param sessionId of the session */
+    /** Ends the watches of a closed session. Its clients' leases and waits continue. */
     public void endSession(final long sessionId) {
         watches.endSession(sessionId);
     }
 
     /**
-     * Ends what is over: first waits, then leases, each by deadline, and before a lease the waits for it that cannot have
-     * it; then forgets silent clients. The work is counted: one for each of these, one for each watch that is told of it,
-     * and one for each other wait of the client that gets the lease. It begins nothing once it has done as much as it may;
-     * one end tells each watch at most three events (the end, a grant, and a renewal).
+     * Removes expired waits, then expired leases, each in deadline order, and then evicts idle clients. Before a lease
+     * expires, the waits at the head of its queue that cannot take it are ended.
      *
-     * @param logTimeMs now
-     * @param workMax how much work it begins nothing more after
-     * @return the work done; less than that if nothing is left to do
+     * <p>Each of these steps counts as one unit of work, as does each event sent to a watch, and each other wait that a
+     * hand-over skips or satisfies. One step sends a watch at most three events: the end, a grant and a renewal.
+     *
+     * @param workMax no further step starts once this much work is done
+     * @return the work done; less than {@code workMax} if nothing is left to do
      */
     public long sweep(final long logTimeMs, final int workMax) {
         final long before = watches.told() + leases.servedBesides();
@@ -305,64 +312,60 @@ public final class LeaseTable {
     }
 
     /**
-     * Shows live leases in the order of their names. Who goes on behind the name returned, until there is none, is shown
-     * every lease that lives all the while.
+     * Lists one page of live leases in name order. Paging to the end visits every lease that is live throughout.
      *
-     * @param page which ones
-     * @param logTimeMs now
-     * @param visitor that is shown them
-     * @return the name behind which the next page begins, borrowed until the next command; null if this was the last page
+     * @return the name after which the next page starts, valid until the next command; null after the last page
      */
     public DirectBuffer list(final LeasePage page, final long logTimeMs, final LeaseVisitor visitor) {
         return Listing.show(leases.byName(), page, logTimeMs, visitor);
     }
 
-    /** Leases, those that are over but not swept yet included. @return their count */
+    /** Returns the number of leases, including expired ones that have not been swept. */
     public int leases() {
         return leases.leases();
     }
 
-    /** Waits in all queues, those that are over but not swept yet included. @return their count */
+    /** Returns the number of waits, including expired ones that have not been swept. */
     public int waiters() {
         return leases.waits();
     }
 
-    /** Clients remembered. @return their count */
+    /** Returns the number of clients in the response cache. */
     public int clients() {
         return cache.size();
     }
 
-    /** Watches that stand. @return their count */
+    /** Returns the number of watches. */
     public int watches() {
         return watches.size();
     }
 
-    /** Lease events so far, watched or not. @return their count */
+    /** Returns the number of lease events so far, watched or not. */
     public long revision() {
         return watches.revision();
     }
 
-    /** Shows every watch, in the order in which they were asked for first. @param visitor that is shown them */
+    /** Visits the watches in the order of their creation. */
     public void forEachWatch(final Consumer<Watch> visitor) {
         watches.forEach(visitor);
     }
 
-    /** Who the clients are. @return their labels and principals */
+    /** Returns the clients' labels and principals. */
     public Holders holders() {
         return holders;
     }
 
-    /** Who may do what. @return the rules, which may be changed through it */
+    /** Returns the mutable access rules. */
     public AccessTable access() {
         return access;
     }
 
-    /** How much there may be. @return the limits, which may be changed through it */
+    /** Returns the mutable limits. */
     public LiveLimits limits() {
         return limits;
     }
 
-    /** Whether somebody may speak for a client. @param principal who speaks @param clientId whose @return false: NOT_ALLOWED */
+    /** Returns whether a principal may use a client ID. If not, the caller refuses with {@code NOT_ALLOWED}. */
     public boolean isOwner(final Principal principal, final long clientId) {
         final Client client = cache.find(clientId);
         return client == null || client.principal().equals(principal);
@@ -384,7 +387,7 @@ public final class LeaseTable {
         return names;
     }
 
-    /** Answers what is decided without a look at the leases and returns null; else returns the client that asks. */
+    /** Returns the client of a new, valid command. For a refusal or a repeat, it responds and returns null. */
     private Client admit(final CommandKind kind, final LeaseCommand command, final long logTimeMs) {
         final LeaseVerdict flaw = Flaws.of(kind, command, access);
         if (flaw != null) {
@@ -420,7 +423,7 @@ public final class LeaseTable {
         return null;
     }
 
-    /** The bytes of a command's name, kept once where there is a lease of it. */
+    /** Returns the lease's copy of the command's name, or a new copy if there is no lease. */
     private Name nameOf(final LeaseCommand command, final Lease lease) {
         return lease == null ? names.copy(command) : lease.name();
     }

@@ -6,11 +6,11 @@ import io.fencegate.core.lease.order.NameOrder;
 import io.fencegate.core.lease.order.NameTree;
 import org.agrona.DirectBuffer;
 
-/** Shows live leases in the order of their names, page by page. */
+/** Lists live leases in name order, one page at a time. */
 final class Listing {
     private Listing() {}
 
-    /** Shows a page. Returns the name behind which the next one begins, or null if nothing is behind this one. */
+    /** Visits one page. Returns the name after which the next page starts, or null if this is the last. */
     static DirectBuffer show(
             final NameTree<Lease> leases, final LeasePage page, final long logTimeMs, final LeaseVisitor visitor) {
         final DirectBuffer prefix = page.prefix();

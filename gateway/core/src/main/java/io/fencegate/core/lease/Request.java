@@ -10,11 +10,10 @@ import io.fencegate.core.lease.order.Name;
 import io.fencegate.core.lease.order.NameOrder;
 
 /**
- * A command that is remembered with its latest answer. While that is QUEUED it is a wait: it stands in the queue of a
- * lease, and its deadline is the end of the wait. With any other answer it stands among the answers of its client.
- * When it is forgotten it becomes another request: {@link AnswerCache} keeps what it can use again.
+ * A cached command with its latest response. While that is {@code QUEUED}, the request is a wait: it is linked into a
+ * lease's queue, and its deadline is the end of the wait. Otherwise it is linked into its client's list of responses.
  *
- * <p>One thread.
+ * <p>Pooled by {@link AnswerCache}. Not thread-safe.
  */
 final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     private Client client;
@@ -39,10 +38,10 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     private long order;
     private int slot;
 
-    /** It is this request from now on, and has no answer yet. */
+    /** Initializes this entry for a command, without a response. */
     Request of(final Client client, final CommandKind kind, final LeaseCommand command, final Name name) {
         name.hold();
-        if (this.name != null) { // Of the request that it was before.
+        if (this.name != null) { // Left from this entry's previous use.
             this.name.letGo();
         }
         this.client = client;
@@ -62,7 +61,7 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
         return kind == this.kind && (isUnheard() || hasTerms(command)) && NameOrder.isSame(name, command);
     }
 
-    /** An acquire that was cancelled before it came: whatever its terms will be, no acquire has a TTL of 0. */
+    /** Whether this stands in for an acquire that was cancelled before it arrived. No real acquire has a TTL of 0. */
     private boolean isUnheard() {
         return kind == CommandKind.ACQUIRE && ttlMs == 0;
     }
@@ -76,7 +75,7 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
                 && command.proof() == proof;
     }
 
-    /** Its last answer: what was decided. */
+    /** Sets the response's verdict, and clears its other fields. */
     Request answer(final LeaseVerdict verdict) {
         this.verdict = verdict;
         deadlineMs = 0;
@@ -88,33 +87,33 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
         return this;
     }
 
-    /** Its last answer, continued: of which lease it tells. */
+    /** Sets the holder and token that the response reports. */
     Request of(final long holder, final long token) {
         answerHolder = holder;
         answerToken = token;
         return this;
     }
 
-    /** Its last answer, continued: how long that lease lasts. */
+    /** Sets the TTL and deadline of the lease that the response reports. */
     Request until(final long ttlMs, final long deadlineMs) {
         answerTtlMs = ttlMs;
         this.deadlineMs = deadlineMs;
         return this;
     }
 
-    /** Its last answer, continued: where the floor is. It stands where other answers tell a token. */
+    /** Sets the term offset that the response reports. It is stored in the token's field. */
     Request floor(final long termOffset) {
         answerToken = termOffset;
         return this;
     }
 
-    /** Its last answer, continued: how the lease of the command ended. */
+    /** Sets how the command's lease ended. */
     Request lostBy(final LeaseEnd end) {
         this.end = end;
         return this;
     }
 
-    /** For now, it waits. */
+    /** Makes this request a wait for a lease. */
     void waitFor(final Lease lease, final long deadlineMs, final long order) {
         verdict = LeaseVerdict.QUEUED;
         this.lease = lease;
@@ -122,7 +121,7 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
         this.order = order;
     }
 
-    /** Says its content and its latest answer. */
+    /** Copies this request's arguments into a command. */
     void describe(final LeaseCommand command) {
         command.from(client.id(), id)
                 .terms(token, ttlMs, waitMs)

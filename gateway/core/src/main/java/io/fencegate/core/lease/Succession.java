@@ -19,11 +19,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The live leases and the queues behind them: begins and ends leases and waits, hands a lease that ended to the head of
- * its queue, tells those who watch it, remembers each answer, and then says it. A lease that is over is used again for
- * another one: it allocates only while there are more than ever before.
+ * The leases and their wait queues. Starts and ends leases and waits, hands an ended lease to the next waiter, and
+ * publishes the events. Each response is cached before it is sent.
  *
- * <p>One thread.
+ * <p>Entries are pooled, so it allocates only when the number of leases grows past its previous peak. Not thread-safe.
  */
 final class Succession {
     private final TokenSequence tokens;
@@ -55,14 +54,14 @@ final class Succession {
         this.answers = answers;
     }
 
-    /** The live lease of a command's resource, or null; one that is over is ended first. */
+    /** Returns the live lease of a command's resource, or null. An expired lease is ended first. */
     Lease live(final LeaseCommand command, final long logTimeMs) {
         nameSought.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());
         final Lease lease = leases.find(nameSought);
         return lease != null && lives(lease, logTimeMs) ? lease : null;
     }
 
-    /** Grants a resource that nobody holds. */
+    /** Grants a resource that has no lease. */
     void grant(final Request request, final long logTimeMs) {
         final long token = tokens.next();
         if (token == TokenSequence.EXHAUSTED) {
@@ -76,24 +75,20 @@ final class Succession {
         conclude(request, LeaseVerdict.GRANTED, lease, logTimeMs);
     }
 
-    /** Lets a lease run for a whole TTL from now. */
+    /** Extends a lease to a full TTL from now. */
     void prolong(final Lease lease, final long ttlMs, final long logTimeMs) {
         if (lease.prolong(ttlMs, ttlMs, logTimeMs)) {
             onProlonged(lease, logTimeMs);
         }
     }
 
-    /** Puts a request behind all that wait for a lease. */
+    /** Appends a request to a lease's queue, and responds with {@code QUEUED}. */
     void enqueue(final Request request, final Lease lease, final long logTimeMs) {
         add(request, lease, logTimeMs + request.waitMs(), waitOrderLast + 1);
         answers.onQueued(request.client().id(), request.id(), lease.queue().size());
     }
 
-    /**
-     * Ends a wait for its client.
-     *
-     * @return false if it was over already
-     */
+    /** Cancels a wait. If it has already expired, times it out and returns false. */
     boolean cancel(final Request wait, final long logTimeMs) {
         if (wait.isOver(logTimeMs)) {
             timeOut(wait, logTimeMs);
@@ -105,7 +100,7 @@ final class Succession {
         return true;
     }
 
-    /** Ends a lease for an operator, who gets a token that is higher than its own and has no lease. */
+    /** Revokes a lease. The requester gets a higher token, which has no lease. */
     void revoke(final Request request, final Lease lease, final long logTimeMs) {
         final long token = tokens.next();
         if (token == TokenSequence.EXHAUSTED) {
@@ -119,9 +114,9 @@ final class Succession {
     }
 
     /**
-     * Ends a lease. The head of its queue is granted; what it finds there that is over gets told so.
+     * Ends a lease and grants it to the next waiter. Waits at the head of the queue that cannot take it are refused.
      *
-     * @return whether the lease lives on, with a new holder
+     * @return whether the lease continues with a new holder
      */
     boolean end(final Lease lease, final LeaseEnd end, final long logTimeMs) {
         watches.tell(
@@ -151,14 +146,14 @@ final class Succession {
         return false;
     }
 
-    /** Says again what a request was answered, after ending what is over. */
+    /** Sends a request's response again. For a wait, any expiry of the lease or the wait is applied first. */
     void repeat(final Request request, final long logTimeMs) {
         if (!request.isQueued()) {
             say(request, logTimeMs);
             return;
         }
         lives(request.lease(), logTimeMs);
-        if (request.isQueued()) { // Else it was answered just now.
+        if (request.isQueued()) { // Otherwise the expiry has just sent its response.
             if (request.isOver(logTimeMs)) {
                 timeOut(request, logTimeMs);
             } else {
@@ -167,7 +162,7 @@ final class Succession {
         }
     }
 
-    /** Ends the wait that is over first. Returns false if none is over. */
+    /** Times out the wait that expired first. Returns false if none has expired. */
     boolean endOneWait(final long logTimeMs) {
         final Request wait = waitsByEnd.firstOver(logTimeMs);
         if (wait == null) {
@@ -177,7 +172,10 @@ final class Succession {
         return true;
     }
 
-    /** Ends the lease that is over first, or before that a wait for it that cannot have it. Returns false if none is over. */
+    /**
+     * Ends the lease that expired first, or else the wait at the head of its queue if that cannot take it. Returns
+     * false if no lease has expired.
+     */
     boolean endOneLease(final long logTimeMs) {
         final Lease lease = leasesByEnd.firstOver(logTimeMs);
         if (lease == null) {
@@ -190,7 +188,7 @@ final class Succession {
         return true;
     }
 
-    /** A request has its last answer: remembers it, then says it. The lease is what the answer tells of, if any. */
+    /** Caches and sends a request's final response, which reports the given lease unless that is null. */
     void conclude(final Request request, final LeaseVerdict verdict, final Lease lease, final long logTimeMs) {
         request.answer(verdict);
         if (lease != null) {
@@ -200,7 +198,7 @@ final class Succession {
         say(request, logTimeMs);
     }
 
-    /** A request is about a lease that is not its client's any more: says how it ended, and whose the resource is now. */
+    /** Responds with {@code LEASE_LOST}: how the client's lease ended, and who holds the resource now. */
     void concludeLost(final Request request, final Lease lease, final long logTimeMs) {
         request.answer(LeaseVerdict.LEASE_LOST).lostBy(request.client().ended().of(request.token()));
         if (lease != null) {
@@ -210,7 +208,7 @@ final class Succession {
         say(request, logTimeMs);
     }
 
-    /** A command wants all tokens from now on above its own: raises the floor if it may and must, and answers it. */
+    /** Raises the token floor above the request's token if that is proven and necessary, and responds. */
     void raiseFloor(final Request request, final boolean isProven, final long logTimeMs) {
         final LeaseVerdict verdict = isProven ? tokens.raiseAbove(request.token()) : LeaseVerdict.BAD_SEAL;
         request.answer(verdict);
@@ -221,20 +219,20 @@ final class Succession {
         say(request, logTimeMs);
     }
 
-    /** A lease of a resource that nobody holds, before it begins. */
+    /** Takes an entry from the pool for a lease that has not started yet. */
     Lease newLease(final Name name) {
         final Lease free = leasesFree.poll();
         return (free == null ? new Lease() : free).of(name);
     }
 
-    /** Takes in a lease that has begun. */
+    /** Indexes a lease that has started. */
     void add(final Lease lease) {
         leases.add(lease);
         leasesByEnd.add(lease);
         lease.holder().leaseBegan();
     }
 
-    /** Takes in a wait, behind all others of its lease. */
+    /** Appends a wait to its lease's queue. */
     void add(final Request wait, final Lease lease, final long deadlineMs, final long order) {
         waitOrderLast = Math.max(waitOrderLast, order);
         wait.waitFor(lease, deadlineMs, order);
@@ -260,7 +258,7 @@ final class Succession {
         }
     }
 
-    /** Live leases, and those that are over and were not ended yet, by name. Others only look. */
+    /** Returns the leases by name, including expired ones that have not been ended. The caller must not modify them. */
     NameTree<Lease> byName() {
         return leases;
     }
@@ -269,7 +267,7 @@ final class Succession {
         return leases.size();
     }
 
-    /** Waits that ended because their client got the lease by another one. Rises. */
+    /** Returns the running count of waits that hand-overs have skipped or also satisfied, as a measure of work. */
     long servedBesides() {
         return servedBesides;
     }
@@ -278,7 +276,7 @@ final class Succession {
         return waitsByEnd.size();
     }
 
-    /** The first connected waiter that can take the lease, else the head of the queue, which the caller has checked. */
+    /** Returns the first connected waiter that can take the lease, or else the head, which the caller has checked. */
     private Request successor(final Lease lease, final long logTimeMs) {
         for (Request wait = lease.queue().first(); wait != null; wait = wait.next()) {
             if (isConnected.test(wait.client().id()) && !wait.isOver(logTimeMs) && mayHold(wait, lease)) {
@@ -302,7 +300,7 @@ final class Succession {
         return !lease.isOver(logTimeMs) || end(lease, LeaseEnd.EXPIRED, logTimeMs);
     }
 
-    /** Ends the wait at the head of a queue if it cannot have the lease. Returns false if it can. */
+    /** Refuses the wait at the head of a queue if it cannot take the lease. Returns whether it did. */
     private boolean isPassedOver(final Request head, final Lease lease, final long logTimeMs) {
         final LeaseVerdict refusal;
         if (head.isOver(logTimeMs)) {
@@ -337,12 +335,14 @@ final class Succession {
             }
             wait = next;
         }
-        if (isProlonged) { // Told once, however many waits there were.
+        if (isProlonged) { // One event, however many waits there were.
             onProlonged(lease, logTimeMs);
         }
     }
 
-    /** The holder must not wait behind itself. Returns whether this wait lets the lease run longer. */
+    /**
+     * Satisfies another wait of the new holder, which must not wait for itself. Returns whether the lease was extended.
+     */
     private boolean grantToHolder(final Lease lease, final Request wait, final long logTimeMs) {
         remove(wait, logTimeMs);
         servedBesides++;
@@ -355,7 +355,7 @@ final class Succession {
         return isProlonged;
     }
 
-    /** A right that was taken from who waits ends the wait when it would be served. */
+    /** The right is checked again at the hand-over, because it may have been removed during the wait. */
     private boolean mayHold(final Request head, final Lease lease) {
         final DirectBuffer name = lease.name();
         return access.allows(head.client().principal(), Right.ACQUIRE, name, 0, name.capacity());
@@ -401,7 +401,7 @@ final class Succession {
         }
     }
 
-    /** The deadline of an answer is fixed, but nothing is left of a lease that ended before. */
+    /** Computed from the response's fixed deadline; 0 if the lease has ended early. */
     private long remainingMs(final Request request, final long logTimeMs) {
         if (request.isOver(logTimeMs)) {
             return 0;

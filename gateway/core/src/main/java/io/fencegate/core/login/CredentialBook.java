@@ -9,22 +9,22 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Whom sequencer and gateways let in: each principal, what verifies its secret, and with what the names begin that it may
- * use at a gateway; the sequencer has rules for that, and takes no notice. Without any principal they let everybody in.
- *
+ * The contents of a server's credentials file: each principal's verifier, and the prefix of the names that it may use
+ * at a gateway. The sequencer ignores the prefix, because it has access rules. Without any principal, servers require
+ * no login.
  * <pre>
  *   # a comment
  *   alice:scram-sha-256$65536$&lt;salt in hex&gt;$&lt;key in hex&gt;
  *   bob:scram-sha-256$65536$&lt;salt in hex&gt;$&lt;key in hex&gt;:orders/
  * </pre>
  *
- * <p>Immutable; any thread. No secret, and nothing that verifies one, is in its printed form or in an error.
+ * <p>Immutable and thread-safe. Secrets and verifiers never appear in {@code toString()} or in an exception.
  */
 public final class CredentialBook implements Credentials {
-    /** Lets everybody in, and knows nobody. */
+    /** No principals, so no login is required. */
     public static final CredentialBook NONE = new CredentialBook(Map.of());
 
-    /** Most principals. */
+    /** The maximum number of principals. */
     public static final int PRINCIPALS_MAX = 10_000;
 
     private static final String COMMENT = "#";
@@ -34,7 +34,6 @@ public final class CredentialBook implements Credentials {
     private final byte[] maskKey;
     private final int[] iterations;
 
-    /** What is kept of a principal. */
     private record Entry(LoginVerifier verifier, NamePrefix prefix) {
         static Entry parse(final String text) {
             final int colon = text.indexOf(SEPARATOR);
@@ -58,11 +57,9 @@ public final class CredentialBook implements Credentials {
     }
 
     /**
-     * Reads a book.
+     * Parses a credentials file, which must name at least one principal.
      *
-     * @param text its lines
-     * @return the book, with a principal at least
-     * @throws IllegalArgumentException with the number of the first line that is wrong, and not what it holds
+     * @throws IllegalArgumentException with the number of the first invalid line, but not its verifier
      */
     public static CredentialBook parse(final String text) {
         final Map<String, Entry> entries = new TreeMap<>();
@@ -103,16 +100,16 @@ public final class CredentialBook implements Credentials {
         return this;
     }
 
-    /** As text. @return that {@link #parse} reads, a line for each principal */
+    /** Returns the text that {@link #parse} reads, with one line per principal. */
     public String format() {
         return format("");
     }
 
     /**
-     * As text that keeps what another one tells besides: its comments, and the order of its lines. Whoever is new comes last.
+     * Returns the text that {@link #parse} reads, keeping the comments and the line order of an earlier text. New
+     * principals come last.
      *
-     * @param before that {@link #parse} reads, or empty
-     * @return that {@link #parse} reads
+     * @param before the earlier text, valid for {@link #parse} or empty
      */
     public String format(final String before) {
         final StringBuilder text = new StringBuilder();
@@ -136,24 +133,15 @@ public final class CredentialBook implements Credentials {
         text.append(name).append(SEPARATOR).append(entry.format()).append('\n');
     }
 
-    /**
-     * The same with another principal, or with another secret of one that is known, whose prefix stays.
-     *
-     * @param principal a name
-     * @param verifier of its secret
-     * @return another book
-     */
+    /** Returns a copy with a new principal, or with a new verifier for an existing one, which keeps its prefix. */
     public CredentialBook with(final Principal principal, final LoginVerifier verifier) {
         return with(principal, new Entry(verifier, prefix(principal)));
     }
 
     /**
-     * The same with a principal that may use other names.
+     * Returns a copy in which an existing principal has another prefix.
      *
-     * @param principal that is known
-     * @param prefix of the names that it may use at a gateway
-     * @return another book
-     * @throws IllegalArgumentException if the prefix ends with a space, which a line of text would lose
+     * @throws IllegalArgumentException if the prefix ends with a space, which parsing would strip
      */
     public CredentialBook limited(final Principal principal, final NamePrefix prefix) {
         if (!prefix.text().equals(prefix.text().stripTrailing())) {
@@ -168,47 +156,34 @@ public final class CredentialBook implements Credentials {
         return new CredentialBook(more);
     }
 
-    /**
-     * The same without a principal.
-     *
-     * @param principal a name
-     * @return another book
-     */
+    /** Returns a copy without a principal. */
     public CredentialBook without(final Principal principal) {
         final Map<String, Entry> fewer = new TreeMap<>(entries);
         fewer.remove(principal.name());
         return new CredentialBook(fewer);
     }
 
-    /** Whether everybody is let in. @return true if no principal is known */
+    /** Returns whether there are no principals, so that no login is required. */
     public boolean isEmpty() {
         return entries.isEmpty();
     }
 
-    /** Who is let in. @return names, in their order */
+    /** Returns the principals' names, sorted. */
     public Set<String> names() {
         return entries.keySet();
     }
 
-    /**
-     * Whether a principal is known.
-     *
-     * @param principal a name
-     * @return true if so
-     */
+    /** Returns whether a principal has an entry. */
     public boolean knows(final Principal principal) {
         return entries.containsKey(principal.name());
     }
 
     /**
-     * What verifies a principal's secret. A name that is unknown gets something that looks the same, always the same for
-     * the same name, and accepts nothing: who asks does not learn which names there are.
-     *
-     * @param principal a name
-     * @return the verifier
+     * Returns a principal's verifier. An unknown name gets a decoy that is the same on every call and accepts nothing,
+     * so that a client cannot learn which names exist.
      */
     public LoginVerifier verifier(final Principal principal) {
-        // Made up for a name that is known too: else the time that it takes would tell.
+        // The decoy is computed for known names too, or the response time would reveal them.
         final byte[] name = Utf8.bytes(principal.name());
         final int like = (Scram.hmac(maskKey, name)[0] & 0xFF) % iterations.length;
         final LoginVerifier nobody = LoginVerifier.ofNobody(name, maskKey, iterations[like]);
@@ -216,12 +191,7 @@ public final class CredentialBook implements Credentials {
         return known == null ? nobody : known.verifier();
     }
 
-    /**
-     * With what the names begin that a principal may use at a gateway.
-     *
-     * @param principal a name
-     * @return empty where it may use all
-     */
+    /** Returns the prefix of the names that a principal may use at a gateway; empty if it may use all. */
     public NamePrefix prefix(final Principal principal) {
         final Entry known = entries.get(principal.name());
         return known == null ? NamePrefix.NONE : known.prefix();

@@ -1,12 +1,14 @@
 package io.fencegate.core.login;
 
-/** Whose credentials are good now. They may change while a node or gateway runs; whether anybody must log in does not. */
+/**
+ * The source of a server's current credentials. They may change while it runs; whether a login is required does not.
+ */
 public interface Credentials {
-    /** As they stand. Any thread, at each login: does not wait for a file. @return the book */
+    /** Returns the current credentials. Any thread calls this at each login, so it must not block. */
     CredentialBook book();
 
-    /** Time went by: looks whether they have changed. Called about once a second, by threads that may wait. */
+    /** Reloads the credentials if they have changed. Called about once a second, by threads that may block. */
     default void look() {
-        // Those of a book never change.
+        // Fixed credentials have nothing to reload.
     }
 }

@@ -3,22 +3,21 @@ package io.fencegate.core.login;
 import java.util.Arrays;
 
 /**
- * What sequencer or gateway answers to a hello: what the client must know to make its proof, or why it is not let in.
- *
+ * A server's response to a {@link LoginHello}: either the inputs for the client's proof, or a refusal.
  * <pre>
  *    0         1         2                     18                    34
  *   +---------+---------+---------------------+---------------------+----------------+
  *   | version | refusal | nonce (16 bytes)    | salt (16 bytes)     | iterations (LE)|
  *   +---------+---------+---------------------+---------------------+----------------+
- *               0: none; else nothing follows
+ *               0 for none; otherwise the message ends here
  * </pre>
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param refusal why the client is not let in, or null: it may prove who it is
- * @param nonce the sequencer's, {@link LoginHello#NONCE_LENGTH} bytes; empty in a refusal
- * @param salt of the principal, {@link LoginVerifier#SALT_LENGTH} bytes; empty in a refusal
- * @param iterations of the principal
+ * @param refusal why the login is refused, or null if the client may send its proof
+ * @param nonce the server's nonce, {@link LoginHello#NONCE_LENGTH} bytes; empty in a refusal
+ * @param salt the principal's salt, {@link LoginVerifier#SALT_LENGTH} bytes; empty in a refusal
+ * @param iterations the principal's PBKDF2 iteration count
  */
 public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, int iterations) {
     private static final byte VERSION = 1;
@@ -28,29 +27,16 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
     private static final int LENGTH = ITERATIONS_OFFSET + Integer.BYTES;
     private static final byte[] NOTHING = new byte[0];
 
-    /** Keeps the bytes. */
     public LoginChallenge {
         nonce = nonce.clone();
         salt = salt.clone();
     }
 
-    /**
-     * Tells a client why it is not let in.
-     *
-     * @param refusal why
-     * @return the challenge
-     */
     public static LoginChallenge refused(final LoginRefusal refusal) {
         return new LoginChallenge(refusal, NOTHING, NOTHING, 0);
     }
 
-    /**
-     * Asks a client for its proof.
-     *
-     * @param verifier of the principal
-     * @param nonce drawn by lot for this exchange
-     * @return the challenge
-     */
+    /** Creates a challenge for a principal's verifier. The nonce must be random and used only once. */
     public static LoginChallenge of(final LoginVerifier verifier, final byte[] nonce) {
         return new LoginChallenge(null, nonce, verifier.salt(), verifier.iterations());
     }
@@ -65,7 +51,6 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
         return salt.clone();
     }
 
-    /** As bytes. @return that {@link #decode} reads */
     public byte[] encode() {
         if (refusal != null) {
             return new byte[] {VERSION, (byte) refusal.code()};
@@ -80,12 +65,7 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
         return bytes;
     }
 
-    /**
-     * Reads a challenge.
-     *
-     * @param bytes any
-     * @return the challenge, or null where they are none that a client should answer
-     */
+    /** Decodes a challenge. Returns null if it is malformed or its iteration count is out of range. */
     public static LoginChallenge decode(final byte[] bytes) {
         if (bytes.length < HEAD_LENGTH || bytes[0] != VERSION) {
             return null;
@@ -112,13 +92,7 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
                 : null;
     }
 
-    /**
-     * All that was said in an exchange, and to whom: what a proof is over.
-     *
-     * @param place where the client logs in
-     * @param hello of the client
-     * @return the bytes
-     */
+    /** Returns the bytes that a proof covers: the kind of server, this challenge and the hello. */
     public byte[] transcript(final LoginPlace place, final LoginHello hello) {
         final byte[] said = hello.encode();
         final byte[] answered = encode();

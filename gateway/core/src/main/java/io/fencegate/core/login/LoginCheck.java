@@ -1,24 +1,18 @@
 package io.fencegate.core.login;
 
 /**
- * The server's half of one login: what a client said, what it was asked, and whether its proof fits both.
+ * The server side of one login: the client's hello, the challenge that it was sent, and the check of its proof.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param place where the client logs in
- * @param hello of the client
- * @param verifier of the principal that it names
- * @param challenge that it was sent
+ * @param place the kind of server
+ * @param verifier the verifier of the principal that the hello names
  */
 public record LoginCheck(LoginPlace place, LoginHello hello, LoginVerifier verifier, LoginChallenge challenge) {
     /**
-     * Challenges a client.
+     * Creates the challenge for a hello that names a principal.
      *
-     * @param place where it logs in
-     * @param hello of it, with a name
-     * @param book of the principals' verifiers
-     * @param nonce drawn by lot, {@link LoginHello#NONCE_LENGTH} bytes
-     * @return the check that its proof has to pass
+     * @param nonce {@link LoginHello#NONCE_LENGTH} random bytes
      */
     public static LoginCheck of(
             final LoginPlace place, final LoginHello hello, final CredentialBook book, final byte[] nonce) {
@@ -26,12 +20,12 @@ public record LoginCheck(LoginPlace place, LoginHello hello, LoginVerifier verif
         return new LoginCheck(place, hello, verifier, LoginChallenge.of(verifier, nonce));
     }
 
-    /** Whether the client knows its secret. @param proof any bytes @return true if so */
+    /** Returns whether the proof, which may be any bytes, shows that the client knows its secret. */
     public boolean accepts(final byte[] proof) {
         return verifier.accepts(challenge.transcript(place, hello), proof);
     }
 
-    /** The {@link ServerSignature}, to send once the proof is accepted. @return null if the client requested none */
+    /** Returns the {@link ServerSignature} to send once the proof is accepted, or null if the client requested none. */
     public byte[] signature() {
         return ServerSignature.isRequested(hello) ? verifier.sign(challenge.transcript(place, hello)) : null;
     }

@@ -4,18 +4,17 @@ import io.fencegate.core.access.Principal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * With what a client begins a session: its name, and a number drawn by lot that makes the exchange the client's own.
- *
+ * The first message of a login: the client's principal name, and a random nonce that makes the exchange unique.
  * <pre>
  *    0         1                     17            17 + n
  *   +---------+---------------------+------ - - ---+
- *   | version | nonce (16 bytes)    | name, n bytes|     n = 0: it does not log in
+ *   | version | nonce (16 bytes)    | name, n bytes|     n = 0: anonymous
  *   +---------+---------------------+------ - - ---+
  * </pre>
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param principal who it says it is
+ * @param principal the principal that the client claims to be
  * @param nonce {@link #NONCE_LENGTH} bytes
  */
 public record LoginHello(Principal principal, byte[] nonce) {
@@ -25,7 +24,6 @@ public record LoginHello(Principal principal, byte[] nonce) {
     private static final byte VERSION = 1;
     private static final int NAME_OFFSET = 1 + NONCE_LENGTH;
 
-    /** Keeps the nonce. */
     public LoginHello {
         if (nonce.length != NONCE_LENGTH) {
             throw new IllegalArgumentException("invalid nonce length: length=" + nonce.length);
@@ -38,7 +36,6 @@ public record LoginHello(Principal principal, byte[] nonce) {
         return nonce.clone();
     }
 
-    /** As bytes. @return that {@link #decode} reads */
     public byte[] encode() {
         final String name = principal.name();
         final byte[] bytes = new byte[NAME_OFFSET + name.length()];
@@ -48,12 +45,7 @@ public record LoginHello(Principal principal, byte[] nonce) {
         return bytes;
     }
 
-    /**
-     * Reads a hello.
-     *
-     * @param bytes any
-     * @return the hello, or null where they are none
-     */
+    /** Decodes a hello, or returns null if it is malformed. */
     public static LoginHello decode(final byte[] bytes) {
         final int nameLength = bytes.length - NAME_OFFSET;
         if (nameLength < 0 || nameLength > Principal.NAME_LENGTH_MAX || bytes[0] != VERSION) {

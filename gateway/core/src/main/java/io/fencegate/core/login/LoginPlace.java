@@ -1,13 +1,11 @@
 package io.fencegate.core.login;
 
 /**
- * Where a client logs in. It is a part of what is proven: so a gateway that hands a sequencer's challenge on to a client gets
- * a proof that the sequencer does not take, and the other way round.
- *
- * <p>Immutable; any thread.
+ * The kind of server at which a client logs in. The proof covers it, so a gateway cannot relay a sequencer's challenge
+ * to a client and use the proof, nor the other way round.
  */
 public enum LoginPlace {
-    /** A node of the sequencer. */
+    /** A sequencer node. */
     SEQUENCER(1),
     /** A gateway. */
     GATEWAY(2);

@@ -3,18 +3,18 @@ package io.fencegate.core.login;
 import java.util.HexFormat;
 
 /**
- * What sequencer and gateway keep of one principal's secret: enough to verify a login, and not enough to log in.
+ * What a server stores of one principal's secret: enough to verify a login, but not to log in.
  *
- * <p>Immutable; any thread. Nothing of it is in its printed form.
+ * <p>Immutable and thread-safe. The salt and the key never appear in {@code toString()}.
  */
 public final class LoginVerifier {
     /** Length of a salt, in bytes. */
     public static final int SALT_LENGTH = 16;
 
-    /** Fewest iterations. */
+    /** The lowest PBKDF2 iteration count. */
     public static final int ITERATIONS_MIN = 4096;
 
-    /** Most iterations: a client bears no more, whoever asks it to. */
+    /** The highest PBKDF2 iteration count. A client rejects a challenge that demands more. */
     public static final int ITERATIONS_MAX = 1_000_000;
 
     private static final String SCHEME = "scram-sha-256";
@@ -40,24 +40,21 @@ public final class LoginVerifier {
     }
 
     /**
-     * Keeps what verifies a secret. Slow, on purpose.
+     * Derives the verifier of a secret. Deliberately slow.
      *
-     * @param secret in bytes
-     * @param salt drawn by lot, {@link #SALT_LENGTH} bytes
+     * @param salt {@link #SALT_LENGTH} random bytes
      * @param iterations {@link #ITERATIONS_MIN} to {@link #ITERATIONS_MAX}
-     * @return the verifier
      */
     public static LoginVerifier of(final byte[] secret, final byte[] salt, final int iterations) {
         return new LoginVerifier(salt, iterations, Scram.storedKey(Scram.clientKey(secret, salt, iterations)));
     }
 
     /**
-     * A verifier that no secret is known for: a login by a name that is unknown goes the same way as any other.
+     * Creates a decoy verifier that matches no known secret, so that a login with an unknown name looks like any other.
      *
-     * @param name that is unknown
-     * @param key that makes up the salt, always the same for the same name
-     * @param iterations as of the others
-     * @return the verifier
+     * @param name the unknown name
+     * @param key derives the salt, which is always the same for the same key and name
+     * @param iterations a count that real verifiers use
      */
     public static LoginVerifier ofNobody(final byte[] name, final byte[] key, final int iterations) {
         final byte[] mask = Scram.hmac(key, name);
@@ -67,11 +64,9 @@ public final class LoginVerifier {
     }
 
     /**
-     * Reads a verifier.
+     * Parses the output of {@link #format}.
      *
-     * @param text as {@link #format} writes it
-     * @return the verifier
-     * @throws IllegalArgumentException if it is none, without a word of what it holds
+     * @throws IllegalArgumentException if the text is invalid; the message does not quote it
      */
     public static LoginVerifier parse(final String text) {
         final String[] parts = text.split("\\" + SEPARATOR, -1);
@@ -87,28 +82,25 @@ public final class LoginVerifier {
         }
     }
 
-    /** As one word of text. @return that {@link #parse} reads */
+    /** Returns the text that {@link #parse} reads. It contains no white space. */
     public String format() {
         return String.join(
                 SEPARATOR, SCHEME, Integer.toString(iterations), HEX.formatHex(salt), HEX.formatHex(storedKey));
     }
 
-    /** What makes equal secrets different. @return {@link #SALT_LENGTH} bytes */
+    /** Returns a copy of the salt, {@link #SALT_LENGTH} bytes. */
     public byte[] salt() {
         return salt.clone();
     }
 
-    /** How slow the client's first step is. @return the count */
+    /** Returns the PBKDF2 iteration count. */
     public int iterations() {
         return iterations;
     }
 
     /**
-     * Whether a client knows the secret: one HMAC and one hash.
-     *
-     * @param transcript of the exchange
-     * @param proof any bytes
-     * @return true if so
+     * Returns whether the proof, which may be any bytes, shows that the client knows the secret. It costs one HMAC and
+     * one hash.
      */
     public boolean accepts(final byte[] transcript, final byte[] proof) {
         return Scram.verifies(storedKey, transcript, proof);

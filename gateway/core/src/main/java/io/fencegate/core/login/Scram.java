@@ -8,17 +8,14 @@ import org.bouncycastle.crypto.params.KeyParameter;
 /**
  * The client proof of SCRAM-SHA-256 (RFC 5802), by which a client shows that it knows a secret without sending it. The
  * messages and the {@link ServerSignature} are Fencegate's own, so the login does not interoperate with SASL.
- *
  * <pre>
  *   salted    = PBKDF2-HMAC-SHA256(secret, salt, iterations)     slow, at the client, once
  *   clientKey = HMAC(salted, "Client Key")                       what the client must know
- *   storedKey = SHA256(clientKey)                                what the sequencer keeps
+ *   storedKey = SHA256(clientKey)                                what the server stores
  *   proof     = clientKey XOR HMAC(storedKey, transcript)        what the client sends
  * </pre>
  *
- * To verify a proof takes one HMAC of a short message and one hash, however slow the first step is.
- *
- * <p>Pure functions; any thread.
+ * <p>Verifying a proof takes one HMAC of a short message and one hash, however slow the first step is. Thread-safe.
  */
 public final class Scram {
     /** Length of a key and of a proof, in bytes. */
@@ -28,14 +25,7 @@ public final class Scram {
 
     private Scram() {}
 
-    /**
-     * The key that a client must know: the slow step.
-     *
-     * @param secret in bytes
-     * @param salt that makes equal secrets different
-     * @param iterations how slow, from 1
-     * @return 32 bytes
-     */
+    /** Derives the client key from a secret. This is the slow step. */
     public static byte[] clientKey(final byte[] secret, final byte[] salt, final int iterations) {
         final PKCS5S2ParametersGenerator generator = new PKCS5S2ParametersGenerator(new SHA256Digest());
         generator.init(secret, salt, iterations);
@@ -43,12 +33,7 @@ public final class Scram {
         return hmac(salted.getKey(), CLIENT_KEY);
     }
 
-    /**
-     * The key that the sequencer keeps.
-     *
-     * @param clientKey the client's
-     * @return 32 bytes
-     */
+    /** Derives the key that a server stores. */
     public static byte[] storedKey(final byte[] clientKey) {
         final SHA256Digest digest = new SHA256Digest();
         digest.update(clientKey, 0, clientKey.length);
@@ -57,25 +42,12 @@ public final class Scram {
         return key;
     }
 
-    /**
-     * What shows that a client knows its key, in one exchange and no other.
-     *
-     * @param clientKey the client's
-     * @param transcript of the exchange
-     * @return 32 bytes
-     */
+    /** Computes the client's proof, which is valid only for this transcript. */
     public static byte[] proof(final byte[] clientKey, final byte[] transcript) {
         return xor(clientKey, hmac(storedKey(clientKey), transcript));
     }
 
-    /**
-     * Whether a proof is one.
-     *
-     * @param storedKey of the one who should have made it
-     * @param transcript of the exchange
-     * @param proof any bytes
-     * @return true if the one who made it knows the client's key
-     */
+    /** Returns whether the proof, which may be any bytes, was made with the client key. Compares in constant time. */
     public static boolean verifies(final byte[] storedKey, final byte[] transcript, final byte[] proof) {
         if (proof.length != KEY_LENGTH) {
             return false;
@@ -88,13 +60,7 @@ public final class Scram {
         return difference == 0;
     }
 
-    /**
-     * A MAC: HMAC-SHA256.
-     *
-     * @param key of any length
-     * @param message to sum up
-     * @return 32 bytes
-     */
+    /** Computes HMAC-SHA256. */
     public static byte[] hmac(final byte[] key, final byte[] message) {
         final HMac mac = new HMac(new SHA256Digest());
         mac.init(new KeyParameter(key));

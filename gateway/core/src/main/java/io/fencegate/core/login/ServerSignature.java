@@ -23,28 +23,22 @@ public final class ServerSignature {
 
     private ServerSignature() {}
 
-    /** Requests a signature. @param nonce of the client, whose first four bytes are overwritten */
+    /** Requests a signature, by overwriting the first four bytes of the client's nonce. */
     public static void request(final byte[] nonce) {
         System.arraycopy(REQUEST, 0, nonce, 0, REQUEST.length);
     }
 
-    /** Whether a client wants a signature. @param hello of the client @return true if so */
+    /** Returns whether the client has requested a signature. */
     public static boolean isRequested(final LoginHello hello) {
         return Arrays.equals(hello.nonce(), 0, REQUEST.length, REQUEST, 0, REQUEST.length);
     }
 
-    /** Tells a signature from a first challenge. @param message any bytes @return true if it claims to be one */
+    /** Returns whether a message is marked as a signature and not as a first challenge. It is not verified. */
     public static boolean isSignature(final byte[] message) {
         return message.length > 0 && message[0] == KIND;
     }
 
-    /**
-     * Signs a login. A server sends this only after it has accepted the client's proof.
-     *
-     * @param storedKey of the principal
-     * @param transcript of the exchange
-     * @return the message
-     */
+    /** Returns the signature message. A server sends it only after it has accepted the client's proof. */
     public static byte[] of(final byte[] storedKey, final byte[] transcript) {
         final byte[] message = new byte[1 + Scram.KEY_LENGTH];
         message[0] = KIND;

@@ -2,25 +2,17 @@ package io.fencegate.core.lease.command;
 
 import io.fencegate.core.access.Right;
 
-/**
- * What a remembered command asked. The codes stand in snapshots and never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** The kinds of command whose responses are cached. Their codes are stored in snapshots and never change. */
 public enum CommandKind {
-    /** Asks for a lease. */
     ACQUIRE(1),
-    /** Prolongs a lease. */
     RENEW(2),
-    /** Ends a lease. */
     RELEASE(3),
-    /** Ends a wait. */
     CANCEL_WAIT(4),
-    /** Ends a lease whoever holds it. */
+    /** Ends any client's lease. */
     REVOKE(5),
-    /** Raises the floor of the tokens by a gateway's proof. */
+    /** Raises the token floor on a gateway's proof. */
     RAISE_FLOOR(6),
-    /** Raises the floor of the tokens by an operator's word. */
+    /** Raises the token floor on an operator's authority. */
     SET_FLOOR(7);
 
     private final int code;
@@ -29,16 +21,12 @@ public enum CommandKind {
         this.code = code;
     }
 
-    /**
-     * The number that stands for this kind in snapshots.
-     *
-     * @return the code, from 1
-     */
+    /** Returns the code that snapshots store, from 1. */
     public int code() {
         return code;
     }
 
-    /** What who asks must be allowed. @return the right, for the resource that is named */
+    /** Returns the right that the command requires. */
     public Right right() {
         return switch (this) {
             case REVOKE -> Right.REVOKE;
@@ -47,12 +35,7 @@ public enum CommandKind {
         };
     }
 
-    /**
-     * The kind of a code.
-     *
-     * @param code as read from a snapshot
-     * @return the kind, or null where no kind has this code
-     */
+    /** Returns the kind with a code, or null if there is none. */
     public static CommandKind ofCode(final int code) {
         return switch (code) {
             case 1 -> ACQUIRE;

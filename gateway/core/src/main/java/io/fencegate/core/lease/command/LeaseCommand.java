@@ -4,10 +4,10 @@ import io.fencegate.core.access.Principal;
 import org.agrona.DirectBuffer;
 
 /**
- * The values of one command to the sequencer as plain fields, filled by whoever decoded it. The buffer is borrowed: it
- * is valid only during the call that is given this command. Which fields matter depends on the command.
+ * The decoded fields of one sequencer command. Fields that a command does not use are 0. Durations are milliseconds of
+ * log time. The name's buffer is borrowed, and is valid only during the call that receives this command.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Mutable and reused; not thread-safe.
  */
 public final class LeaseCommand {
     private Principal principal = Principal.ANONYMOUS;
@@ -24,13 +24,7 @@ public final class LeaseCommand {
     private int nameOffset;
     private int nameLength;
 
-    /**
-     * Says who asks, and forgets all but the name.
-     *
-     * @param clientId that asks
-     * @param requestId unique for this client
-     * @return this
-     */
+    /** Sets the client ID and the request ID, and resets every other field except the name. */
     public LeaseCommand from(final long clientId, final long requestId) {
         this.clientId = clientId;
         this.requestId = requestId;
@@ -42,36 +36,22 @@ public final class LeaseCommand {
         return terms(0, 0, 0);
     }
 
-    /**
-     * Says who the client is known to be.
-     *
-     * @param asking principal of the session in which it came
-     * @return this
-     */
+    /** Sets the principal of the command's session. */
     public LeaseCommand by(final Principal asking) {
         principal = asking;
         return this;
     }
 
-    /** Sets the label that the session gave for this client. @param given may be empty @return this */
+    /** Sets the label that the session sent for this client, which may be empty. */
     public LeaseCommand label(final Label given) {
         label = given;
         return this;
     }
 
-    /** The label that the session gave for this client. @return may be empty */
     public Label label() {
         return label;
     }
 
-    /**
-     * Says what is asked.
-     *
-     * @param token of the lease, 0 where there is none
-     * @param ttlMs in milliseconds of log time, 0 where none is asked for
-     * @param waitMs in milliseconds of log time, 0 for anything but an acquire
-     * @return this
-     */
     public LeaseCommand terms(final long token, final long ttlMs, final long waitMs) {
         this.token = token;
         this.ttlMs = ttlMs;
@@ -79,23 +59,15 @@ public final class LeaseCommand {
         return this;
     }
 
-    /**
-     * Says which wait a command is about.
-     *
-     * @param waitRequestId of the acquire that waits
-     * @return this
-     */
     public LeaseCommand waitRequestId(final long waitRequestId) {
         this.waitRequestId = waitRequestId;
         return this;
     }
 
     /**
-     * Says what a gateway proved: that it opened a grant with the command's token.
+     * Sets a gateway's proof that it has opened the command's token.
      *
-     * @param provenClientId client of that grant
-     * @param proof the gateway's MAC
-     * @return this
+     * @param provenClientId the client ID of that token's grant
      */
     public LeaseCommand proven(final long provenClientId, final long proof) {
         this.provenClientId = provenClientId;
@@ -103,14 +75,6 @@ public final class LeaseCommand {
         return this;
     }
 
-    /**
-     * Says for what it is asked.
-     *
-     * @param buffer holding the name
-     * @param offset of the name's first byte
-     * @param length of the name in bytes
-     * @return this
-     */
     public LeaseCommand name(final DirectBuffer buffer, final int offset, final int length) {
         nameBuffer = buffer;
         nameOffset = offset;
@@ -118,62 +82,54 @@ public final class LeaseCommand {
         return this;
     }
 
-    /** Client that asks. @return the clientId */
     public long clientId() {
         return clientId;
     }
 
-    /** Who the client is known to be. @return anonymous where nothing else was said */
+    /** Returns the principal of the command's session; anonymous by default. */
     public Principal principal() {
         return principal;
     }
 
-    /** Number of the request. @return the requestId */
     public long requestId() {
         return requestId;
     }
 
-    /** Token of the lease, or the one above which the floor shall be. @return 0 for an acquire */
+    /** Returns the lease's token, or the token that the floor must exceed; 0 for an acquire. */
     public long token() {
         return token;
     }
 
-    /** Time to live asked for. @return in milliseconds of log time */
     public long ttlMs() {
         return ttlMs;
     }
 
-    /** Longest wait. @return in milliseconds of log time */
     public long waitMs() {
         return waitMs;
     }
 
-    /** The wait that a command is about. @return requestId of its acquire, 0 where it is about none */
+    /** Returns the request ID of the acquire to cancel, or of the watch to end. */
     public long waitRequestId() {
         return waitRequestId;
     }
 
-    /** Client of the grant that a gateway proved to have opened. @return its clientId, 0 where nothing is proven */
+    /** Returns the client ID of the grant that the proof covers. */
     public long provenClientId() {
         return provenClientId;
     }
 
-    /** The gateway's proof. @return a MAC, 0 where nothing is proven */
     public long proof() {
         return proof;
     }
 
-    /** Buffer that holds the name. @return the buffer */
     public DirectBuffer nameBuffer() {
         return nameBuffer;
     }
 
-    /** Offset of the name in its buffer. @return in bytes */
     public int nameOffset() {
         return nameOffset;
     }
 
-    /** Length of the name. @return in bytes */
     public int nameLength() {
         return nameLength;
     }

@@ -4,21 +4,21 @@ import io.fencegate.core.grant.LeaseLimit;
 import java.util.function.ToLongFunction;
 
 /**
- * The limits of a lease table. Passing one gets a typed refusal. They decide answers: all nodes of a sequencer begin with
- * the same ones, and {@link LiveLimits} change by its log.
+ * The limits of a lease table. They affect responses, so all nodes of a sequencer start with the same limits and change
+ * them only through the log; see {@link LiveLimits}.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param leases live leases at most, 1 to 10,000,000
- * @param waitersPerResource that may wait for one resource, 1 to {@code waiters}
- * @param waiters that may wait in all, 1 to 10,000,000
- * @param clients remembered at most, 1 to 10,000,000
- * @param watches that may stand at once, 1 to 10,000; each event is shown to all of them
- * @param watchesPerSession that may stand in one cluster session, 1 to {@code watches}
- * @param answersPerClient latest answers that are remembered of each client, waits not counted, 1 to
- *     10,000,000; a client should have no more requests under way
- * @param answersKeptMs log time for which a client without lease and wait is remembered after its last command, in
- *     milliseconds, 1 to {@link #TTL_MAX_MS}
+ * @param leases the most live leases, 1 to 10,000,000
+ * @param waitersPerResource the most waiters for one resource, 1 to {@code waiters}
+ * @param waiters the most waiters in total, 1 to 10,000,000
+ * @param clients the most clients in the response cache, 1 to 10,000,000
+ * @param watches the most watches, 1 to 10,000; each event is matched against all of them
+ * @param watchesPerSession the most watches in one cluster session, 1 to {@code watches}
+ * @param answersPerClient the responses cached for each client, not counting waits, 1 to 10,000,000; a client should
+ *     have no more requests in flight
+ * @param answersKeptMs how long a client without a lease or wait is kept after its last command, in milliseconds of log
+ *     time, 1 to {@link #TTL_MAX_MS}
  */
 public record LeaseLimits(
         int leases,
@@ -38,13 +38,13 @@ public record LeaseLimits(
     /** Longest wait, in milliseconds of log time: 24 h. */
     public static final long WAIT_MAX_MS = TTL_MAX_MS;
 
-    /** How long a lease granted to a waiter runs at most until the waiter's first command, in milliseconds. */
+    /** The longest that a lease granted to a waiter lasts until the waiter renews it, in milliseconds. */
     public static final long PUSHED_RUN_MAX_MS = 10_000;
 
-    /** How many latest leases of each client are remembered by how they ended. */
+    /** For how many of each client's latest leases the table remembers how they ended. */
     public static final int ENDS_PER_CLIENT = 16;
 
-    /** For a sequencer that was told nothing else. */
+    /** The default limits. */
     public static final LeaseLimits DEFAULT =
             new LeaseLimits(100_000, 1_000, 100_000, 20_000, 1_000, 128, 256, 10 * 60 * 1000L);
 
@@ -61,14 +61,12 @@ public record LeaseLimits(
     }
 
     /**
-     * The limits of a set of values.
+     * Creates limits from a function that gives the value of each.
      *
-     * @param values one for each limit
-     * @return limits that have them
      * @throws IllegalArgumentException if one is out of range, with its name and value
      */
     public static LeaseLimits of(final ToLongFunction<LeaseLimit> values) {
-        check(values); // Before a cast makes another number of it.
+        check(values); // Before the casts can truncate a value.
         return new LeaseLimits(
                 (int) values.applyAsLong(LeaseLimit.LEASES),
                 (int) values.applyAsLong(LeaseLimit.WAITERS_PER_RESOURCE),
@@ -80,12 +78,7 @@ public record LeaseLimits(
                 values.applyAsLong(LeaseLimit.ANSWERS_KEPT_MS));
     }
 
-    /**
-     * The value of one limit.
-     *
-     * @param limit which
-     * @return its value
-     */
+    /** Returns the value of one limit. */
     public long valueOf(final LeaseLimit limit) {
         return switch (limit) {
             case LEASES -> leases;

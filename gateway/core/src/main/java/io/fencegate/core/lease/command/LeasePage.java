@@ -4,11 +4,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Which live leases are asked for: those whose names begin with a prefix and come after a name, up to a count. Leases
- * that are over and were not swept yet are passed over, but looking at them is work, and so there is an end to that as
- * well. Wraps the buffers that it is given: they are borrowed until the page was listed.
+ * Selects one page of live leases: those whose names start with a prefix and sort after a given name. Expired leases
+ * that have not been swept are skipped, which is still work, so the number of leases scanned is limited too. The
+ * buffers are borrowed until the page has been listed.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Mutable and reused; not thread-safe.
  */
 public final class LeasePage {
     private static final byte[] EMPTY = new byte[0];
@@ -18,38 +18,23 @@ public final class LeasePage {
     private int leasesMax;
     private int looksMax;
 
-    /**
-     * Asks only for names that begin so.
-     *
-     * @param buffer holding the prefix
-     * @param offset of its first byte
-     * @param length in bytes; 0: all names
-     * @return this
-     */
+    /** Selects the names with this prefix; all names if it is empty. */
     public LeasePage prefix(final DirectBuffer buffer, final int offset, final int length) {
         prefix.wrap(buffer, offset, length);
         return this;
     }
 
-    /**
-     * Asks only for names behind this one, which need not exist.
-     *
-     * @param buffer holding the name
-     * @param offset of its first byte
-     * @param length in bytes; 0: from the start
-     * @return this
-     */
+    /** Starts after this name, which need not exist; at the first name if it is empty. */
     public LeasePage after(final DirectBuffer buffer, final int offset, final int length) {
         after.wrap(buffer, offset, length);
         return this;
     }
 
     /**
-     * Says how many at most.
+     * Sets the page's limits.
      *
-     * @param leasesMax leases on this page, from 0
-     * @param looksMax leases looked at for it, live or over, from 1
-     * @return this
+     * @param leasesMax the most leases to return, from 0
+     * @param looksMax the most leases to scan, live or expired, from 1
      */
     public LeasePage atMost(final int leasesMax, final int looksMax) {
         this.leasesMax = leasesMax;
@@ -57,22 +42,18 @@ public final class LeasePage {
         return this;
     }
 
-    /** The beginning of all names asked for. @return of 0 bytes or more */
     public DirectBuffer prefix() {
         return prefix;
     }
 
-    /** The name behind which the page begins. @return of 0 bytes or more */
     public DirectBuffer after() {
         return after;
     }
 
-    /** How many leases are asked for at most. @return from 0 */
     public int leasesMax() {
         return leasesMax;
     }
 
-    /** How many leases may be looked at. @return from 1 */
     public int looksMax() {
         return looksMax;
     }

@@ -6,11 +6,9 @@ import java.util.Map;
 /**
  * A command that sets the limits of the lease table.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  *
- * @param clientId that asks
- * @param requestId unique for this client
- * @param revisionExpected of the limits, as the one who asks knows them
- * @param values one for each limit, whatever they are; those that shall stay included
+ * @param revisionExpected the revision of the limits that the client last read
+ * @param values an unvalidated value for every limit, including those that do not change
  */
 public record LimitChange(long clientId, long requestId, long revisionExpected, Map<LeaseLimit, Long> values) {}

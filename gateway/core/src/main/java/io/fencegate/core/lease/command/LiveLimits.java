@@ -4,10 +4,10 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 
 /**
- * The limits as they are now. They begin with those of the configuration, which all nodes have alike, and change by
- * commands of the log alone. A limit that falls below what is there ends nothing that lives: it only refuses what is new.
+ * The current limits of the lease table. They start as configured, equal on all nodes, and change only through commands
+ * in the log. Lowering a limit ends nothing; it only refuses new entries.
  *
- * <p>Deterministic. One thread.
+ * <p>Deterministic; not thread-safe.
  */
 public final class LiveLimits {
     private LeaseLimits now;
@@ -15,42 +15,35 @@ public final class LiveLimits {
     private long lastClientId;
     private long lastRequestId;
 
-    /**
-     * Limits that never changed.
-     *
-     * @param first with which the cluster begins
-     */
     public LiveLimits(final LeaseLimits first) {
         now = first;
     }
 
-    /** The limits. @return as they are now */
     public LeaseLimits now() {
         return now;
     }
 
-    /** How often they changed. @return 0 as long as they are the first ones */
+    /** Returns the number of changes; 0 for the initial limits. */
     public long revision() {
         return revision;
     }
 
-    /** Whose the latest change was. @return its clientId; without meaning at revision 0 */
+    /** Returns the client ID of the latest change; meaningless at revision 0. */
     public long lastClientId() {
         return lastClientId;
     }
 
-    /** Which command the latest change was. @return its requestId; without meaning at revision 0 */
+    /** Returns the request ID of the latest change; meaningless at revision 0. */
     public long lastRequestId() {
         return lastRequestId;
     }
 
     /**
-     * Sets the limits. First match: the latest change repeated is answered as before, or REQUEST_MISMATCH; LIMITS_CHANGED
-     * (they are not those that the caller knows); LIMIT_OUT_OF_RANGE. Each change that is done counts, also one that leaves
-     * all as it is.
+     * Applies a change. A repeat of the latest change succeeds again, or gets {@code REQUEST_MISMATCH} if it differs.
+     * Any other gets {@code LIMITS_CHANGED} if its expected revision is not the current one, and then
+     * {@code LIMIT_OUT_OF_RANGE}. Every new change that succeeds increments the revision, even if no value differs.
      *
-     * @param change to make
-     * @return the rule that refused, or null: it is as was asked
+     * @return the refusal, or null on success
      */
     public LeaseVerdict change(final LimitChange change) {
         if (revision > 0 && change.clientId() == lastClientId && change.requestId() == lastRequestId) {
@@ -72,13 +65,9 @@ public final class LiveLimits {
     }
 
     /**
-     * Takes over the limits of a snapshot, which were changed.
+     * Restores changed limits from a snapshot, with the client ID and request ID of the latest change.
      *
-     * @param limits of the snapshot
-     * @param snapshotRevision of them
-     * @param clientId of the latest change
-     * @param requestId of the latest change
-     * @throws IllegalStateException if it is no count of changes, or there were some already
+     * @throws IllegalStateException if the revision is not positive, or the limits have already changed
      */
     public void restore(
             final LeaseLimits limits, final long snapshotRevision, final long clientId, final long requestId) {

@@ -1,19 +1,18 @@
 package io.fencegate.core.lease.order;
 
 /**
- * A list whose links lie in its elements: append and remove anywhere take the same time however long it is, and allocate
- * nothing.
+ * An intrusive doubly linked list. Every operation takes constant time, and none allocates.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  *
- * @param <E> the element, which stands in at most one chain at a time
+ * @param <E> the element type; an element is in at most one list at a time
  */
 public final class Chain<E extends Chain.Link<E>> {
     private E first;
     private E last;
     private int size;
 
-    /** Puts an element behind all others. @param element that stands in no chain */
+    /** Adds an element at the tail. It must not be in any list. */
     public void append(final E element) {
         element.previous = last;
         element.next = null;
@@ -26,7 +25,7 @@ public final class Chain<E extends Chain.Link<E>> {
         size++;
     }
 
-    /** Puts an element before all others. @param element that stands in no chain */
+    /** Adds an element at the head. It must not be in any list. */
     public void push(final E element) {
         element.previous = null;
         element.next = first;
@@ -39,7 +38,7 @@ public final class Chain<E extends Chain.Link<E>> {
         size++;
     }
 
-    /** Takes out the first element. @return or null if there is none */
+    /** Removes and returns the first element, or returns null if the list is empty. */
     public E poll() {
         final E element = first;
         if (element != null) {
@@ -48,7 +47,7 @@ public final class Chain<E extends Chain.Link<E>> {
         return element;
     }
 
-    /** Puts all elements of another chain behind those of this one, in the same time however many. @param others taken */
+    /** Moves all elements of another list to the tail of this one. */
     public void appendAll(final Chain<E> others) {
         if (others.first == null) {
             return;
@@ -66,7 +65,7 @@ public final class Chain<E extends Chain.Link<E>> {
         others.size = 0;
     }
 
-    /** Takes an element out, wherever it stands. @param element of this chain */
+    /** Removes an element, which must be in this list. */
     public void remove(final E element) {
         if (element.previous == null) {
             first = element.next;
@@ -83,31 +82,26 @@ public final class Chain<E extends Chain.Link<E>> {
         size--;
     }
 
-    /** The first element. @return or null if there is none */
+    /** Returns the first element, or null if the list is empty. */
     public E first() {
         return first;
     }
 
-    /** The last element. @return or null if there is none */
+    /** Returns the last element, or null if the list is empty. */
     public E last() {
         return last;
     }
 
-    /** How many elements there are. @return their count */
     public int size() {
         return size;
     }
 
-    /**
-     * What an element of a chain extends.
-     *
-     * @param <E> the element
-     */
+    /** The base class of elements, which holds their links. */
     public abstract static class Link<E> {
         E previous;
         E next;
 
-        /** The element behind this one. @return or null if this is the last */
+        /** Returns the next element, or null if this is the last. */
         public final E next() {
             return next;
         }

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What is known of each client, by its clientId. While there are few it grows by steps; with many there is room for all:
- * a table that grew by steps would hold up the log at each of them, and longer each time.
+ * A map from client IDs to their state. It grows in steps while it is small, and then once to the client limit, because
+ * each further rehash would stall the log for longer.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  *
- * @param <V> what is known of a client
+ * @param <V> the state of one client
  */
 public final class ClientIndex<V> {
     private static final int CLIENTS_FEW = 1 << 15;
@@ -18,17 +18,15 @@ public final class ClientIndex<V> {
     private Long2ObjectHashMap<V> clients = new Long2ObjectHashMap<>();
     private int room = CLIENTS_FEW;
 
-    /** Finds a client. @param clientId of it @return what is known of it, or null */
+    /** Returns a client's state, or null. */
     public V find(final long clientId) {
         return clients.get(clientId);
     }
 
     /**
-     * Takes in a client.
+     * Adds a client that is not in the map.
      *
-     * @param clientId that is not there yet
-     * @param known of it
-     * @param clientsMax that there may be at once; a limit that may change, and is not kept here
+     * @param clientsMax the current client limit, used only for sizing
      */
     public void add(final long clientId, final V known, final int clientsMax) {
         if (clients.size() == room) {
@@ -37,17 +35,15 @@ public final class ClientIndex<V> {
         clients.put(clientId, known);
     }
 
-    /** Takes out a client. @param clientId of it */
     public void remove(final long clientId) {
         clients.remove(clientId);
     }
 
-    /** How many clients there are. @return their count */
     public int size() {
         return clients.size();
     }
 
-    /** All clients, whatever the way by which they came. @return their ids, rising */
+    /** Returns all client IDs in ascending order, so that the result does not depend on the order of insertion. */
     public long[] ids() {
         final long[] ids = new long[clients.size()];
         final Long2ObjectHashMap<V>.KeyIterator keys = clients.keySet().iterator();
@@ -58,7 +54,7 @@ public final class ClientIndex<V> {
         return ids;
     }
 
-    /** For as many as there may be; for twice as many as there are, where these are more. */
+    /** Grows to the limit, or to twice the current size if the limit is already reached. */
     private void makeRoom(final int clientsMax) {
         room = clients.size() < clientsMax ? clientsMax : 2 * clients.size();
         final Long2ObjectHashMap<V> all = new Long2ObjectHashMap<>((int) (room / LOAD_FACTOR) + 1, LOAD_FACTOR);

@@ -3,13 +3,12 @@ package io.fencegate.core.lease.order;
 import java.util.Arrays;
 
 /**
- * Knows what ends next: a binary heap by deadline and, between equal deadlines, by the order of the log. The order in
- * which entries come out depends on nothing else. Every operation takes time that grows with the logarithm of the size;
- * nothing allocates but growth.
+ * A binary min-heap, ordered by deadline and then by log order. The order in which entries expire depends on nothing
+ * else. Operations take logarithmic time, and only growth allocates.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  *
- * @param <E> the entry, which stands in at most one queue at a time
+ * @param <E> the entry type; an entry is in at most one queue at a time
  */
 public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
     private static final int CAPACITY_INITIAL = 64;
@@ -17,7 +16,7 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
     private Entry[] heap = new Entry[CAPACITY_INITIAL];
     private int size;
 
-    /** Takes in an entry. @param entry that stands in no queue */
+    /** Adds an entry, which must not be in any queue. */
     public void add(final E entry) {
         if (size == heap.length) {
             heap = Arrays.copyOf(heap, size * 2);
@@ -27,7 +26,7 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
         rise(entry);
     }
 
-    /** Takes an entry out, wherever it stands. @param entry of this queue */
+    /** Removes an entry, which must be in this queue. */
     public void remove(final E entry) {
         final Entry moved = heap[--size];
         heap[size] = null;
@@ -37,23 +36,17 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
         }
     }
 
-    /** An entry has another deadline or order now. @param entry of this queue */
+    /** Repositions an entry of this queue after its deadline or order has changed. */
     public void changed(final E entry) {
         restoreOrder(entry);
     }
 
-    /**
-     * What is over.
-     *
-     * @param logTimeMs now
-     * @return the entry that ended first, still in the queue, or null if none has ended
-     */
+    /** Returns the entry that expired first, without removing it, or null if none has expired. */
     @SuppressWarnings("unchecked")
     public E firstOver(final long logTimeMs) {
         return size > 0 && heap[0].isOver(logTimeMs) ? (E) heap[0] : null;
     }
 
-    /** How many entries there are. @return their count */
     public int size() {
         return size;
     }
@@ -106,21 +99,20 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
                 || (one.deadlineMs() == other.deadlineMs() && one.order() < other.order());
     }
 
-    /** What an entry is: something that ends. */
+    /** An element with a deadline. */
     public interface Entry {
-        /** When it ends. @return in milliseconds of log time */
+        /** Returns the deadline, in milliseconds of log time. */
         long deadlineMs();
 
-        /** Its place among those that end at the same time. @return unique in a queue, rising with the log */
+        /** Breaks ties between equal deadlines. Unique within a queue, and increasing in log order. */
         long order();
 
-        /** Where it stands in the heap. @return as last set */
+        /** Returns the heap index that the queue last stored. */
         int slot();
 
-        /** Keeps where it stands in the heap. @param slot to be returned */
         void slot(int slot);
 
-        /** Whether it has ended. @param logTimeMs now @return true from its deadline on */
+        /** Returns whether the deadline has been reached. */
         default boolean isOver(final long logTimeMs) {
             return deadlineMs() <= logTimeMs;
         }

@@ -1,18 +1,18 @@
 package io.fencegate.core.lease.order;
 
 /**
- * Tells log time: the sum of the forward differences between the log's timestamps within one leadership term, each
- * counted as at most {@link #STEP_MAX_MS}; a term's first timestamp adds nothing. So time without a leader expires no
- * lease, what is left of a lease is kept over a change of leader, and a wall clock that jumps can neither freeze log
- * time (only the step back itself counts nothing) nor flood it.
+ * Computes log time: the sum of the forward steps between the log's timestamps within one leadership term, each capped
+ * at {@link #STEP_MAX_MS}. A term's first timestamp adds nothing. So no lease expires while there is no leader, and a
+ * lease keeps its remaining time across a leader change. A wall clock that jumps can neither freeze log time nor expire
+ * all leases.
  *
- * <p>Driven by the log; one thread.
+ * <p>Driven by the log; not thread-safe.
  */
 public final class LogClock {
-    /** The most that one difference counts, in milliseconds. */
+    /** The most that one step counts, in milliseconds. */
     public static final long STEP_MAX_MS = 5_000;
 
-    /** Stands for no leadership term. */
+    /** The value that means no leadership term. */
     public static final long NO_TERM = -1;
 
     private long leadershipTermId = NO_TERM;
@@ -20,16 +20,15 @@ public final class LogClock {
     private long logTimeMs;
 
     /**
-     * Reads one timestamp of the log. Each entry of the log must be told once, in order.
+     * Applies the timestamp of a log entry. Call it once for each entry, in order.
      *
-     * @param leadershipTermId of the entry
-     * @param timestampMs of the entry: wall-clock milliseconds of the leader, in any order
-     * @return log time from here on, in milliseconds; never falls
+     * @param timestampMs the leader's wall-clock time, which may go backwards
+     * @return the new log time in milliseconds, which never decreases
      */
     public long advance(final long leadershipTermId, final long timestampMs) {
         if (leadershipTermId == this.leadershipTermId && timestampMs > this.timestampMs) {
             final long difference = timestampMs - this.timestampMs;
-            // A difference of two far timestamps may overflow into a negative one: it is the longest of all.
+            // A negative difference here is an overflow between distant timestamps, so it counts as the longest step.
             logTimeMs += difference < 0 ? STEP_MAX_MS : Math.min(difference, STEP_MAX_MS);
         }
         this.leadershipTermId = leadershipTermId;
@@ -37,28 +36,25 @@ public final class LogClock {
         return logTimeMs;
     }
 
-    /** Log time. @return in milliseconds, from 0; never falls */
+    /** Returns log time in milliseconds, from 0. */
     public long logTimeMs() {
         return logTimeMs;
     }
 
-    /** Leadership term of the last timestamp. @return or {@link #NO_TERM} */
+    /** Returns the leadership term of the last timestamp, or {@link #NO_TERM}. */
     public long leadershipTermId() {
         return leadershipTermId;
     }
 
-    /** The last timestamp read. @return in milliseconds of the leader's wall clock */
+    /** Returns the last timestamp, in milliseconds of the leader's wall clock. */
     public long timestampMs() {
         return timestampMs;
     }
 
     /**
-     * Takes over the state of a snapshot.
+     * Restores the clock from a snapshot.
      *
-     * @param leadershipTermId of the snapshot
-     * @param timestampMs of the snapshot
-     * @param logTimeMs of the snapshot
-     * @throws IllegalStateException if the values are no state of a clock
+     * @throws IllegalStateException if the values are invalid
      */
     public void restore(final long leadershipTermId, final long timestampMs, final long logTimeMs) {
         if (leadershipTermId < NO_TERM || logTimeMs < 0) {

@@ -3,10 +3,10 @@ package io.fencegate.core.lease.order;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A resource's name, kept once for all that refer to it: its lease, and what was asked about it. It goes back to its
- * pool when the last of them lets go; until then its bytes stay as they are.
+ * A reference-counted resource name, shared by a lease and the cached requests for it. Its bytes do not change until
+ * the last reference is released and it returns to its {@link NamePool}.
  *
- * <p>Filled by its pool only. One thread.
+ * <p>Only the pool writes to it. Not thread-safe.
  */
 public final class Name extends UnsafeBuffer {
     private final NamePool pool;
@@ -20,13 +20,13 @@ public final class Name extends UnsafeBuffer {
         slot = byteArray();
     }
 
-    /** Somebody refers to it from now on. @return this */
+    /** Adds a reference, and returns this name. */
     public Name hold() {
         holders++;
         return this;
     }
 
-    /** Somebody who held it refers to it no more. */
+    /** Drops a reference. */
     public void letGo() {
         if (--holders == 0) {
             pool.take(this);
@@ -37,7 +37,7 @@ public final class Name extends UnsafeBuffer {
         return slot.length;
     }
 
-    /** As long as the name, and no longer. */
+    /** Limits the buffer's capacity to the name's length. */
     Name resize(final int length) {
         wrap(slot, 0, length);
         return this;

@@ -4,35 +4,25 @@ import io.fencegate.core.lease.command.LeaseCommand;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps names in slots of a few fixed lengths, and gives a slot that nobody refers to any more to the next name that
- * fits. So it allocates only while more names are held at once than ever before; never gives memory back; and can not
- * fall to pieces.
+ * A pool of name buffers in a few size classes, so it cannot fragment. It allocates only when more names of a class are
+ * in use than ever before, and never frees memory.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class NamePool {
     private static final int[] SLOT_LENGTHS = {32, 64, 128};
 
     private final Name[] free = new Name[SLOT_LENGTHS.length];
 
-    /**
-     * Keeps the name of a command.
-     *
-     * @param command whose buffer is borrowed
-     * @return the name, held by nobody yet
-     */
+    /** Copies a command's name into a pooled buffer, whose reference count is 0. */
     public Name copy(final LeaseCommand command) {
         return copy(command.nameBuffer(), command.nameOffset(), command.nameLength());
     }
 
     /**
-     * Keeps a name.
+     * Copies a name into a pooled buffer, whose reference count is 0.
      *
-     * @param buffer that is borrowed
-     * @param offset of the name
-     * @param length of the name, 0 to 128
-     * @return the name, held by nobody yet
-     * @throws IllegalArgumentException if it is longer than any name
+     * @throws IllegalArgumentException if it is longer than 128 bytes
      */
     public Name copy(final DirectBuffer buffer, final int offset, final int length) {
         final int slots = slotsFor(length);
@@ -49,7 +39,7 @@ public final class NamePool {
         return name;
     }
 
-    /** Nobody refers to a name any more. */
+    /** Takes back a name that has no references left. */
     void take(final Name name) {
         final int slots = slotsFor(name.slotLength());
         name.nextFree(free[slots]);

@@ -3,37 +3,22 @@ package io.fencegate.core.lease.order;
 import org.agrona.DirectBuffer;
 
 /**
- * Elements in the order of their names: a balanced (AVL) tree whose links lie in its elements. Whatever names come in
- * whatever order, every operation takes time that grows with the logarithm of the size, and none allocates. Its shape
- * decides nothing.
+ * An intrusive AVL tree of elements in name order. Operations take logarithmic time whatever the names are, and none
+ * allocates; 1,000,000 names are at most 28 levels deep. No result depends on the tree's shape.
  *
- * <pre>
- *             m            heights of two neighbours differ by 1 at most,
- *           /   \          so 1,000,000 names lie at most 28 deep
- *          c     t
- *         / \     \
- *        a   f     x
- * </pre>
+ * <p>Not thread-safe.
  *
- * <p>One thread.
- *
- * @param <E> the element, which stands in at most one tree at a time
+ * @param <E> the element type; an element is in at most one tree at a time
  */
 public final class NameTree<E extends NameTree.Node<E>> {
     private E root;
     private int size;
 
-    /** How many elements there are. @return their count */
     public int size() {
         return size;
     }
 
-    /**
-     * Finds an element.
-     *
-     * @param name of the element
-     * @return the element, or null if there is none of this name
-     */
+    /** Returns the element with a name, or null. */
     public E find(final DirectBuffer name) {
         E node = root;
         while (node != null) {
@@ -46,17 +31,15 @@ public final class NameTree<E extends NameTree.Node<E>> {
         return null;
     }
 
-    /** The element whose name comes first. @return or null if there is none */
+    /** Returns the element with the lowest name, or null if the tree is empty. */
     public E first() {
         return root == null ? null : leftmost(root);
     }
 
     /**
-     * The first element from a name on.
+     * Returns the first element after a name, which need not be in the tree, or null if there is none.
      *
-     * @param name which need not be there
-     * @param isIncluded whether an element of this very name counts
-     * @return the element, or null if there is none behind
+     * @param isIncluded whether an element with exactly this name qualifies
      */
     public E from(final DirectBuffer name, final boolean isIncluded) {
         E found = null;
@@ -73,12 +56,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         return found;
     }
 
-    /**
-     * The element behind another one.
-     *
-     * @param element of this tree
-     * @return the element, or null if there is none behind
-     */
+    /** Returns the successor of an element of this tree, or null if it is the last. */
     public E next(final E element) {
         if (element.right != null) {
             return leftmost(element.right);
@@ -92,11 +70,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         return node;
     }
 
-    /**
-     * Takes in an element.
-     *
-     * @param element that stands in no tree, of a name that is not there yet
-     */
+    /** Adds an element, which must not be in any tree. Its name must not be in this one. */
     public void add(final E element) {
         E parent = null;
         E node = root;
@@ -119,7 +93,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         balance(parent);
     }
 
-    /** Takes an element out. @param element of this tree */
+    /** Removes an element, which must be in this tree. */
     public void remove(final E element) {
         final E lowest;
         if (element.left != null && element.right != null) {
@@ -143,7 +117,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         balance(lowest);
     }
 
-    /** From where something changed up to where nothing does. */
+    /** Rebalances upwards from a changed node, until a subtree keeps its height. */
     private void balance(final E changed) {
         E node = changed;
         while (node != null) {
@@ -190,7 +164,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         return top;
     }
 
-    /** Puts a node, or nothing, in the place of another one below the latter's parent. */
+    /** Replaces a node in its parent with another node, or with null. */
     private void replace(final E node, final E successor) {
         final E parent = node.parent;
         if (successor != null) {
@@ -232,18 +206,14 @@ public final class NameTree<E extends NameTree.Node<E>> {
         return node;
     }
 
-    /**
-     * What an element of a tree extends. While it stands in no tree it may stand in a chain.
-     *
-     * @param <E> the element
-     */
+    /** The base class of elements. While an element is in no tree, it may be in a {@link Chain}. */
     public abstract static class Node<E extends Node<E>> extends Chain.Link<E> {
         E left;
         E right;
         E parent;
         int height;
 
-        /** The name by which it is found. @return the same while it stands in a tree */
+        /** Returns the element's key, which must not change while it is in a tree. */
         public abstract DirectBuffer name();
     }
 }

@@ -4,41 +4,41 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 
 /**
- * Issues the tokens: rising numbers, none twice. A token's term is the leadership term plus the term offset; its serial
- * counts the grants of the leadership term from 1. As the next leader's term is higher, a token that was issued and then lost with
- * a failing cluster's log is never issued again.
+ * Issues unique, increasing tokens. A token's term is the leadership term plus the term offset, and its serial counts
+ * the grants of that leadership term from 1. The next leader's term is higher, so a token is never issued again even if
+ * its grant was lost from the log.
  *
- * <p>That holds also where the command that raised the term offset is lost with the log, so that the offset falls back:
- * offsets are multiples of 2^16, so two leadership terms less than 2^16 apart have different sums whatever their offsets
- * are. A token could come twice only if the lost command was followed by 65,536 leadership terms or more without another
- * one, to the very term that has the lost sum.
+ * <p>That also holds if the command that raised the term offset is lost, so that the offset falls back. Offsets are
+ * multiples of 2^16, so two leadership terms less than 2^16 apart give different sums whatever their offsets are. A
+ * token could repeat only if 65,536 or more leadership terms followed the lost command, without another raise, and
+ * reached exactly the lost sum.
  *
- * <p>Driven by the log; one thread.
+ * <p>Driven by the log; not thread-safe.
  */
 public final class TokenSequence {
-    /** No token is left: in this leadership term, in all, or because no leadership term has begun. */
+    /** Returned when no token is left in this leadership term or at all, or no leadership term has started. */
     public static final long EXHAUSTED = 0;
 
-    /** The term offset rises in steps of this, so that no two leadership terms less than this apart give one term. */
+    /** The term offset is a multiple of this, so leadership terms that are closer together never share a token term. */
     public static final long TERM_OFFSET_STEP = 1L << 16;
 
-    /** Stands for no leadership term. */
+    /** The value that means no leadership term. */
     public static final long NO_TERM = -1;
 
     private long termOffset;
     private long leadershipTermId = NO_TERM;
     private long serial;
 
-    /** Begins with the term offset of a sequencer that was never told to raise it: 0. */
+    /** Starts with a term offset of 0. */
     public TokenSequence() {
         this(0);
     }
 
     /**
-     * Begins above what an earlier sequencer may have issued.
+     * Starts above the tokens that an earlier sequencer may have issued.
      *
      * @param termOffset 0 or a positive multiple of {@link #TERM_OFFSET_STEP}, up to {@link Token#TERM_MAX}
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the offset is invalid
      */
     public TokenSequence(final long termOffset) {
         if (!isTermOffset(termOffset)) {
@@ -48,10 +48,9 @@ public final class TokenSequence {
     }
 
     /**
-     * A leadership term began: its serials start at 1. Being told again of the current term changes nothing.
+     * Starts a leadership term, whose serials count from 1. Repeating the current term changes nothing.
      *
-     * @param leadershipTermId as the log delivered it, from 0
-     * @throws IllegalStateException if it is below the current one, or negative: an impossible state
+     * @throws IllegalStateException if the term is negative or below the current one
      */
     public void onTerm(final long leadershipTermId) {
         if (leadershipTermId < 0 || leadershipTermId < this.leadershipTermId) {
@@ -64,11 +63,7 @@ public final class TokenSequence {
         }
     }
 
-    /**
-     * Issues a token. Only for a lease that is granted now.
-     *
-     * @return the token, above all before, or {@link #EXHAUSTED}
-     */
+    /** Issues a token above all earlier ones, or returns {@link #EXHAUSTED}. */
     public long next() {
         if (isExhausted()) {
             return EXHAUSTED;
@@ -77,7 +72,7 @@ public final class TokenSequence {
         return Token.of(leadershipTermId + termOffset, serial);
     }
 
-    /** Whether there is no next token in this term. @return true if {@link #next} would say so */
+    /** Returns whether {@link #next} would return {@link #EXHAUSTED}. */
     public boolean isExhausted() {
         return leadershipTermId == NO_TERM
                 || serial == Token.SERIAL_MAX
@@ -85,18 +80,17 @@ public final class TokenSequence {
     }
 
     /**
-     * Raises the term offset by as many steps as it takes, so that every token from now on is above one that another life
-     * of the sequencer issued. The serials of the leadership term go on.
+     * Raises the term offset by the fewest steps that put all future tokens above a given one. The serial continues.
      *
-     * @param token a valid token
-     * @return FLOOR_RAISED; FLOOR_KEPT, and nothing is changed, if the next token is above it already; TOKENS_EXHAUSTED,
-     *     and nothing is changed, if no term is left above it
+     * @param token a valid token, usually from an earlier incarnation of the sequencer
+     * @return {@code FLOOR_RAISED}; or, without any change, {@code FLOOR_KEPT} if the next token is already higher and
+     *     {@code TOKENS_EXHAUSTED} if no higher term is left
      */
     public LeaseVerdict raiseAbove(final long token) {
         if (leadershipTermId == NO_TERM || leadershipTermId > Token.TERM_MAX - termOffset) {
             return LeaseVerdict.TOKENS_EXHAUSTED;
         }
-        // With the last serial of its leadership term issued, the next token is the first of the next one.
+        // After a term's last serial, the next token is the first of the next term.
         final boolean isTermOver = serial == Token.SERIAL_MAX;
         final long nextTerm = leadershipTermId + termOffset + (isTermOver ? 1 : 0);
         final long nextSerial = isTermOver ? 1 : serial + 1;
@@ -114,28 +108,25 @@ public final class TokenSequence {
         return LeaseVerdict.FLOOR_RAISED;
     }
 
-    /** What is added to the leadership term. @return a multiple of {@link #TERM_OFFSET_STEP} */
+    /** Returns what is added to the leadership term: a multiple of {@link #TERM_OFFSET_STEP}. */
     public long termOffset() {
         return termOffset;
     }
 
-    /** The current leadership term. @return or {@link #NO_TERM} */
+    /** Returns the current leadership term, or {@link #NO_TERM}. */
     public long leadershipTermId() {
         return leadershipTermId;
     }
 
-    /** Serial of the last token issued in this leadership term. @return 0 if none */
+    /** Returns the serial of the last token issued in this leadership term, or 0 if there is none. */
     public long serial() {
         return serial;
     }
 
     /**
-     * Takes over the state of a snapshot.
+     * Restores the sequence from a snapshot.
      *
-     * @param termOffset of the snapshot
-     * @param leadershipTermId of the snapshot
-     * @param serial of the snapshot
-     * @throws IllegalStateException if the values are no state of a sequence
+     * @throws IllegalStateException if the values are invalid
      */
     public void restore(final long termOffset, final long leadershipTermId, final long serial) {
         if (!isTermOffset(termOffset)

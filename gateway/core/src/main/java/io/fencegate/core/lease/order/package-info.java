@@ -1,2 +1,4 @@
-/** Internal: the indexes, clock and token sequence of the lease state machine. */
+/**
+ * Internal: what orders the lease state machine: its sorted and linked collections, log time and the token sequence.
+ */
 package io.fencegate.core.lease.order;

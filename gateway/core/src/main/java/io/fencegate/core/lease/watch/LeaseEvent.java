@@ -4,9 +4,10 @@ import io.fencegate.core.grant.LeaseEventKind;
 import org.agrona.DirectBuffer;
 
 /**
- * Something that happened to a lease. It and its name are borrowed for the call that is given it.
+ * A change to a lease, as it is passed to watches. The event and its name are valid only during the call that receives
+ * it.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Mutable and reused; not thread-safe.
  */
 public final class LeaseEvent {
     private long revision;
@@ -34,32 +35,30 @@ public final class LeaseEvent {
         return this;
     }
 
-    /** Its number among all lease events. @return from 1, rising */
+    /** Returns the event's number among all lease events, from 1. */
     public long revision() {
         return revision;
     }
 
-    /** What happened. @return the kind */
     public LeaseEventKind kind() {
         return kind;
     }
 
-    /** Whose lease it is, or was. @return a clientId */
+    /** Returns the client ID of the lease's current or former holder. */
     public long holder() {
         return holder;
     }
 
-    /** Token of the lease. @return positive */
     public long token() {
         return token;
     }
 
-    /** What is left of the lease. @return in milliseconds of log time, 0 where it ended */
+    /** Returns the time left on the lease, in milliseconds of log time; 0 if it has ended. */
     public long remainingMs() {
         return remainingMs;
     }
 
-    /** Name of the resource. @return a buffer that holds the name and nothing else */
+    /** Returns the resource's name, which fills the buffer. */
     public DirectBuffer name() {
         return name;
     }

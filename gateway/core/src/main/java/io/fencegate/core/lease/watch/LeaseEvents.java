@@ -1,32 +1,22 @@
 package io.fencegate.core.lease.watch;
 
 /**
- * Where watches are told of. What becomes of it must decide nothing: whether a watcher keeps up differs from node to
- * node.
+ * Receives the output for watches. The outcome of a delivery must not affect the state machine, because whether a
+ * watcher keeps up differs between nodes.
  *
- * <p>Called by the thread that drives the lease table, which must not be called back.
+ * <p>Called by the thread that drives the lease table, and must not call the table.
  */
 public interface LeaseEvents {
     /**
-     * A watch was asked for, for the first time or again: the answer to its command.
+     * The response to a watch command, whether new or repeated.
      *
-     * @param watch that stands
-     * @param revision of the last event before it; those behind it are told
+     * @param revision the revision of the last event so far; the watch receives the later ones
      */
     void onWatching(Watch watch, long revision);
 
-    /**
-     * Something happened that a watch is to be told.
-     *
-     * @param watch to be told
-     * @param event borrowed for the call
-     */
+    /** An event matches a watch. The event is valid only during the call. */
     void onEvent(Watch watch, LeaseEvent event);
 
-    /**
-     * A watch is no more.
-     *
-     * @param watch that stood
-     */
+    /** A watch has ended. */
     void onWatchEnded(Watch watch);
 }

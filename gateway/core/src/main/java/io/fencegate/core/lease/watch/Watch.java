@@ -5,10 +5,10 @@ import io.fencegate.core.lease.order.Chain;
 import org.agrona.DirectBuffer;
 
 /**
- * A client that wants to be told what happens to the leases whose names begin so. It is bound to the cluster session in
- * which it was asked for last, and goes with it.
+ * A client's subscription to the events of the leases whose names start with a prefix. It is bound to the cluster
+ * session that last requested it, and ends with that session.
  *
- * <p>Changed by its table only; one thread.
+ * <p>Only its {@link WatchTable} changes it. Not thread-safe.
  */
 public final class Watch extends Chain.Link<Watch> {
     private final long number;
@@ -37,32 +37,31 @@ public final class Watch extends Chain.Link<Watch> {
         this.sessionId = sessionId;
     }
 
-    /** Its place among all watches that ever were. @return rising from 1, never given twice */
+    /** Returns the watch's number, which counts from 1 and is never reused. */
     public long number() {
         return number;
     }
 
-    /** Who watches. @return the clientId */
     public long clientId() {
         return clientId;
     }
 
-    /** How its client calls it. @return the requestId of the command that asked for it */
+    /** Returns the ID of the request that created the watch, by which the client refers to it. */
     public long requestId() {
         return requestId;
     }
 
-    /** Who its client is known to be. @return the principal that asked for it first */
+    /** Returns the principal that created the watch. */
     public Principal principal() {
         return principal;
     }
 
-    /** Where its client is. @return the cluster session in which it was asked for last */
+    /** Returns the cluster session that last requested the watch. */
     public long sessionId() {
         return sessionId;
     }
 
-    /** What it watches. @return the beginning of the names, of 0 bytes or more */
+    /** Returns the name prefix, which may be empty. */
     public DirectBuffer prefix() {
         return prefix;
     }

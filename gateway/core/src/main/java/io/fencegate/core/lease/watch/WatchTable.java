@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Who watches what, and how many lease events there were. A watch is known by its clientId and requestId; events are
- * counted whether somebody watches or not, so that a watcher can tell what it was told before from what is new.
+ * The watches, each identified by a client ID and a request ID, and the revision of the lease events. The revision
+ * counts all events, watched or not, so that a watcher can recognise those that it has already received.
  *
- * <p>An event is shown to each watch in turn, so that its cost is bounded by the number of watches. One thread.
+ * <p>Each event is matched against every watch, so the watch limit bounds its cost. Not thread-safe.
  */
 public final class WatchTable {
     private final LiveLimits limits;
@@ -25,25 +25,19 @@ public final class WatchTable {
     private long revision;
     private long told;
 
-    /**
-     * A table without watches.
-     *
-     * @param limits of watches that may stand at once, and in one session
-     * @param events where they are told of
-     */
     public WatchTable(final LiveLimits limits, final LeaseEvents events) {
         this.limits = limits;
         this.events = events;
     }
 
     /**
-     * Asks for a watch. The same request again is the same watch, moved to the session in which it came, if that is not
-     * older than the one it is bound to.
+     * Starts a watch. A repeated request moves the existing watch to the request's session, unless that session is
+     * older.
      *
-     * @param command with a prefix for a name
-     * @param sessionId in which it came; sessions are numbered as they open
-     * @return null if the watch stands; else NOT_ALLOWED (it is another principal's), REQUEST_MISMATCH, REQUEST_TOO_OLD or
-     *     TOO_MANY_WATCHES
+     * @param command its name is the prefix to watch
+     * @param sessionId the command's session; session IDs increase
+     * @return null on success; otherwise {@code NOT_ALLOWED} (the watch is another principal's),
+     *     {@code REQUEST_MISMATCH}, {@code REQUEST_TOO_OLD} or {@code TOO_MANY_WATCHES}
      */
     public LeaseVerdict watch(final LeaseCommand command, final long sessionId) {
         final Watch known = find(command.clientId(), command.requestId());
@@ -65,14 +59,7 @@ public final class WatchTable {
         return null;
     }
 
-    /**
-     * Ends a watch, if it stands.
-     *
-     * @param clientId of the watch
-     * @param requestId of the watch
-     * @param asking who asks
-     * @return false if it stands on: it is another principal's
-     */
+    /** Ends a watch if it exists. Returns false, and keeps the watch, if it is another principal's. */
     public boolean unwatch(final long clientId, final long requestId, final Principal asking) {
         final Watch watch = find(clientId, requestId);
         if (watch != null && !watch.principal().equals(asking)) {
@@ -84,11 +71,7 @@ public final class WatchTable {
         return true;
     }
 
-    /**
-     * Ends all watches of a session.
-     *
-     * @param sessionId of the session, which closed
-     */
+    /** Ends all watches of a closed session. */
     public void endSession(final long sessionId) {
         Watch watch = watches.first();
         while (watch != null) {
@@ -100,15 +83,7 @@ public final class WatchTable {
         }
     }
 
-    /**
-     * Something happened to a lease: counts it, and tells it to those who watch it.
-     *
-     * @param kind what happened
-     * @param holder of the lease
-     * @param token of the lease
-     * @param remainingMs what is left of it
-     * @param name of the resource
-     */
+    /** Counts a lease event, and sends it to the matching watches. */
     public void tell(
             final LeaseEventKind kind,
             final long holder,
@@ -128,24 +103,14 @@ public final class WatchTable {
         }
     }
 
-    /**
-     * Shows every watch, in the order in which they were asked for first.
-     *
-     * @param visitor that is shown them
-     */
+    /** Visits the watches in the order of their creation. */
     public void forEach(final Consumer<Watch> visitor) {
         for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
             visitor.accept(watch);
         }
     }
 
-    /**
-     * Finds a watch.
-     *
-     * @param clientId of the watch
-     * @param requestId of the watch
-     * @return the watch, or null if there is none
-     */
+    /** Returns a watch, or null if there is none. */
     public Watch find(final long clientId, final long requestId) {
         for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
             if (watch.requestId() == requestId && watch.clientId() == clientId) {
@@ -155,32 +120,29 @@ public final class WatchTable {
         return null;
     }
 
-    /** How many watches stand. @return their count */
     public int size() {
         return watches.size();
     }
 
-    /** How often a watch was told of an event since this table was made: a measure of work. @return the count, rising */
+    /** Returns how many events this table has sent to watches, as a measure of work. */
     public long told() {
         return told;
     }
 
-    /** How many lease events there were. @return their count, rising */
+    /** Returns the number of lease events so far. */
     public long revision() {
         return revision;
     }
 
-    /** Number of the watch that was asked for last. @return 0 if there was none */
+    /** Returns the number of the newest watch, or 0 if there has been none. */
     public long numberLast() {
         return numberLast;
     }
 
     /**
-     * Takes over the counts of a snapshot.
+     * Restores the counters from a snapshot.
      *
-     * @param snapshotRevision of the snapshot
-     * @param snapshotNumberLast of the snapshot
-     * @throws IllegalStateException if there are watches, or the values are no counts
+     * @throws IllegalStateException if a value is negative, or the table has watches
      */
     public void restore(final long snapshotRevision, final long snapshotNumberLast) {
         if (snapshotRevision < 0 || snapshotNumberLast < 0 || watches.size() > 0) {
@@ -192,12 +154,10 @@ public final class WatchTable {
     }
 
     /**
-     * Takes over a watch of a snapshot, behind those taken over before.
+     * Restores the next watch from a snapshot.
      *
-     * @param number of the watch
-     * @param command clientId and requestId of the watch, and its prefix for a name
-     * @param sessionId to which it is bound
-     * @throws IllegalStateException if it can not stand behind the others
+     * @param command the watch's client ID, request ID and principal, with its prefix as the name
+     * @throws IllegalStateException if the watch is a duplicate or out of order
      */
     public void restore(final long number, final LeaseCommand command, final long sessionId) {
         if (find(command.clientId(), command.requestId()) != null) {
@@ -212,7 +172,7 @@ public final class WatchTable {
         add(number, command, sessionId);
     }
 
-    /** Whether a watch may stand in a session: a new one, where none is known, or one that moves. */
+    /** Returns whether the limits allow a watch in a session: a new one if {@code known} is null, or one that moves. */
     private boolean hasRoom(final Watch known, final long sessionId) {
         if (known != null && known.sessionId() == sessionId) {
             return true;
