@@ -4,7 +4,7 @@
                    id="5101"
                    version="1"
                    semanticVersion="0.1"
-                   description="What clients, gateways and the sequencer say to one another"
+                   description="The messages between clients, gateways and the sequencer"
                    byteOrder="littleEndian">
     <!--
       Rules of this schema:
@@ -44,72 +44,72 @@
         <type name="leaseEndCode" primitiveType="uint8" description="0 unknown, 1 expired, 2 released, 3 revoked"/>
         <type name="keyActionCode" primitiveType="uint8" description="1 add, 2 retire"/>
         <type name="eventKindCode" primitiveType="uint8" description="1 granted, 2 renewed, 3 released, 4 expired, 5 revoked"/>
-        <type name="rightsBits" primitiveType="uint8" description="Sum of io.fencegate.core.access.Right by their bits: 1 acquire, 2 revoke, 4 watch, 8 operate"/>
-        <type name="limitValues" primitiveType="int64" length="8" description="Each io.fencegate.core.grant.LeaseLimit at its code less 1: leases, waitersPerResource, waiters, clients, watches, answersPerClient, answersKeptMs, watchesPerSession"/>
+        <type name="rightsBits" primitiveType="uint8" description="Bit mask of io.fencegate.core.access.Right: 1 acquire, 2 revoke, 4 watch, 8 operate"/>
+        <type name="limitValues" primitiveType="int64" length="8" description="One value for each io.fencegate.core.grant.LeaseLimit, at the index code - 1: leases, waitersPerResource, waiters, clients, watches, answersPerClient, answersKeptMs, watchesPerSession"/>
     </types>
 
     <!-- client to gateway -->
 
-    <sbe:message name="Hello" id="1" description="The first message of a session: who calls">
+    <sbe:message name="Hello" id="1" description="Starts a session, and identifies the client">
         <field name="correlationId" id="1" type="int64" description="Returned in the Welcome"/>
         <field name="clientId" id="2" type="int64" description="64 random bits of this client process"/>
-        <field name="protocolVersion" id="3" type="int32" description="Version of this schema that the client speaks"/>
+        <field name="protocolVersion" id="3" type="int32" description="The client's newest version of this schema"/>
     </sbe:message>
 
     <sbe:message name="Open" id="2" description="Raises the fence of a resource to a grant's token, before the first write">
-        <field name="correlationId" id="1" type="int64" description="Returned in the answer"/>
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
         <field name="token" id="2" type="int64" description="Token of the grant, positive"/>
         <field name="clientId" id="3" type="int64" description="Client to which the grant was given"/>
-        <field name="seal" id="4" type="int64" description="Seal of the grant; 0 where the sequencer has no key"/>
+        <field name="seal" id="4" type="int64" description="Seal of the grant; 0 if the sequencer has no key"/>
         <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
     <sbe:message name="Write" id="3" description="A fenced write of one record">
         <field name="token" id="1" type="int64" description="Token under which the resource was opened"/>
-        <field name="sequence" id="2" type="int64" description="The holder's count of writes under this token, from 1"/>
-        <field name="handle" id="3" type="int32" description="The gateway's number of the resource"/>
+        <field name="sequence" id="2" type="int64" description="The write's number under this token, from 1"/>
+        <field name="handle" id="3" type="int32" description="The resource's handle"/>
         <field name="payloadCrc" id="4" type="uint32" description="CRC32C of the payload"/>
         <data name="payload" id="5" type="payloadEncoding" description="The record's bytes"/>
     </sbe:message>
 
-    <sbe:message name="Read" id="4" description="Asks for the last accepted record of a resource">
-        <field name="correlationId" id="1" type="int64" description="Returned in the answer"/>
+    <sbe:message name="Read" id="4" description="Requests the last accepted record of a resource">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
         <data name="resource" id="2" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="KeepAlive" id="5" description="Sent by a client that has nothing else to say, so that its session lives">
-        <field name="clientId" id="1" type="int64" description="The client that lives"/>
+    <sbe:message name="KeepAlive" id="5" description="Keeps an idle session open; has no response">
+        <field name="clientId" id="1" type="int64" description="The sender"/>
     </sbe:message>
 
-    <sbe:message name="Goodbye" id="6" description="Ends a session in good order">
-        <field name="clientId" id="1" type="int64" description="The client that leaves"/>
+    <sbe:message name="Goodbye" id="6" description="Ends a session cleanly; has no response">
+        <field name="clientId" id="1" type="int64" description="The sender"/>
     </sbe:message>
 
-    <sbe:message name="Replay" id="7" description="Asks for the accepted records of a resource, in their order; the only request of a connection of its own">
-        <field name="clientId" id="1" type="int64" description="The client that asks"/>
-        <field name="position" id="2" type="int64" description="Records from this position on; 0: from the oldest one that is kept; the highest int64, with following 2: from the record that a Read would return"/>
+    <sbe:message name="Replay" id="7" description="Requests the accepted records of a resource in order; the only request on a separate connection">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
+        <field name="position" id="2" type="int64" description="Records from this position on; 0: from the oldest retained one; the highest int64, with following 2: from the record that a Read would return"/>
         <field name="token" id="3" type="int64" description="Records of this token and later ones; 0: of any"/>
         <field name="sequence" id="4" type="int64" description="Of that token, records from this sequence on"/>
-        <field name="following" id="5" type="uint8" description="0: ends with the last record accepted by now; 1: goes on with what is accepted later; 2: the same, with ReplayProgress messages"/>
+        <field name="following" id="5" type="uint8" description="0: ends with the last record accepted before the request; 1: continues with later records; 2: the same, with ReplayProgress messages"/>
         <data name="resource" id="6" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Login" id="8" description="Begins a login; only where clients must log in, before anything else or behind a LOGIN_REQUIRED">
-        <data name="hello" id="1" type="loginEncoding" description="LoginHello: who it is, and a nonce"/>
+    <sbe:message name="Login" id="8" description="Starts a login at a gateway that requires one; sent first, or after LOGIN_REQUIRED">
+        <data name="hello" id="1" type="loginEncoding" description="LoginHello: the principal's name and a nonce"/>
     </sbe:message>
 
-    <sbe:message name="LoginProof" id="9" description="Answers a LoginChallenge">
-        <data name="proof" id="1" type="loginEncoding" description="What shows that the client knows its secret"/>
+    <sbe:message name="LoginProof" id="9" description="The response to a LoginChallenge">
+        <data name="proof" id="1" type="loginEncoding" description="The proof that the client knows its secret; empty in response to the server's signature"/>
     </sbe:message>
 
-    <sbe:message name="ReadByHandle" id="10" description="Asks for the last accepted record of a resource whose handle an Opened told">
-        <field name="correlationId" id="1" type="int64" description="Returned in the answer"/>
-        <field name="handle" id="2" type="int32" description="The gateway's number of the resource"/>
+    <sbe:message name="ReadByHandle" id="10" description="Requests the last accepted record of a resource by the handle from an Opened">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
+        <field name="handle" id="2" type="int32" description="The resource's handle"/>
     </sbe:message>
 
     <sbe:message name="Close" id="11" description="The session no longer uses a resource, whose fence may then be reclaimed; has no response">
         <field name="token" id="1" type="int64" description="With which the session opened it"/>
-        <field name="handle" id="2" type="int32" description="The gateway's number of the resource"/>
+        <field name="handle" id="2" type="int32" description="The resource's handle"/>
     </sbe:message>
 
     <sbe:message name="PendingWrite" id="12" description="Describes the write that waits for the Open that follows, for the journal's record of a refusal; has no response">
@@ -125,17 +125,17 @@
 
     <!-- gateway to client -->
 
-    <sbe:message name="Welcome" id="20" description="Answers a Hello that was accepted">
+    <sbe:message name="Welcome" id="20" description="The response to an accepted Hello">
         <field name="correlationId" id="1" type="int64" description="Of the Hello"/>
-        <field name="session" id="2" type="int64" description="Number of this session, never reused by this journal's generation"/>
+        <field name="session" id="2" type="int64" description="Number of this session, unique within the generation"/>
         <field name="journalId" id="3" type="int64" description="Random identity of the journal"/>
-        <field name="generation" id="4" type="int64" description="Run of the gateway as the journal's writer"/>
+        <field name="generation" id="4" type="int64" description="The gateway's generation"/>
         <field name="payloadLengthMax" id="5" type="int32" description="Longest payload accepted, in bytes"/>
-        <field name="answersPendingMax" id="6" type="int32" description="Requests that this session may have unanswered"/>
-        <field name="protocolVersion" id="7" type="int32" description="Version of this schema that the gateway speaks"/>
+        <field name="answersPendingMax" id="6" type="int32" description="Most requests that this session may have pending"/>
+        <field name="protocolVersion" id="7" type="int32" description="The highest version of this schema that both sides know"/>
     </sbe:message>
 
-    <sbe:message name="Opened" id="21" description="The fence stands and is on disk: the state that nobody else can change any more">
+    <sbe:message name="Opened" id="21" description="The fence is on disk and the session owns the resource; reports its state, which earlier holders can no longer change">
         <field name="correlationId" id="1" type="int64" description="Of the Open"/>
         <field name="token" id="2" type="int64" description="The token that is now the fence"/>
         <field name="sequenceLast" id="3" type="int64" description="Last accepted sequence under this token, 0 if none"/>
@@ -143,17 +143,17 @@
         <field name="lastSequence" id="5" type="int64" description="Sequence of the last accepted record"/>
         <field name="lastGeneration" id="6" type="int64" description="Generation of the last accepted record"/>
         <field name="lastPosition" id="7" type="int64" description="Position of the last accepted record"/>
-        <field name="handle" id="8" type="int32" description="The gateway's number of the resource"/>
+        <field name="handle" id="8" type="int32" description="The resource's handle"/>
         <field name="runningCrc" id="9" type="uint32" description="CRC32C over the payload CRCs of this token's records"/>
     </sbe:message>
 
-    <sbe:message name="OpenRefused" id="22" description="The open was refused; says which grant fences the caller where one does">
+    <sbe:message name="OpenRefused" id="22" description="The open was refused; reports the grant that fences the client, if there is one">
         <field name="correlationId" id="1" type="int64" description="Of the Open"/>
         <field name="token" id="2" type="int64" description="The refused token"/>
-        <field name="fenceToken" id="3" type="int64" description="Token that fences the caller, else 0"/>
-        <field name="fenceClientId" id="4" type="int64" description="Client of the grant that fences the caller"/>
+        <field name="fenceToken" id="3" type="int64" description="Token that fences the client, else 0"/>
+        <field name="fenceClientId" id="4" type="int64" description="clientId of the fencing grant"/>
         <field name="proof" id="5" type="int64" description="The gateway's MAC that this grant was opened; opens nothing; 0 without a key"/>
-        <field name="verdict" id="6" type="verdictCode" description="The rule that refused"/>
+        <field name="verdict" id="6" type="verdictCode" description="The reason for the refusal"/>
     </sbe:message>
 
     <sbe:message name="WriteAccepted" id="23" description="The record is durable at the gateway's level">
@@ -168,33 +168,33 @@
     <sbe:message name="WriteRefused" id="24" description="Nothing was written, and no sequence was consumed">
         <field name="token" id="1" type="int64" description="Of the Write"/>
         <field name="sequence" id="2" type="int64" description="Of the Write"/>
-        <field name="fenceToken" id="3" type="int64" description="The fence, where the caller's token is not it, else 0"/>
-        <field name="fenceClientId" id="4" type="int64" description="Client of the grant that fences the caller, else 0"/>
-        <field name="sequenceExpected" id="5" type="int64" description="The sequence that the gateway waits for, else 0"/>
+        <field name="fenceToken" id="3" type="int64" description="The fence if it differs from the write's token, else 0"/>
+        <field name="fenceClientId" id="4" type="int64" description="clientId of the fencing grant, else 0"/>
+        <field name="sequenceExpected" id="5" type="int64" description="The sequence that the gateway expects next, else 0"/>
         <field name="handle" id="6" type="int32" description="Of the Write"/>
-        <field name="verdict" id="7" type="verdictCode" description="The rule that refused"/>
+        <field name="verdict" id="7" type="verdictCode" description="The reason for the refusal"/>
     </sbe:message>
 
-    <sbe:message name="LastRecord" id="25" description="Answers a Read or a ReadByHandle: the last accepted record of the resource">
+    <sbe:message name="LastRecord" id="25" description="The response to a Read or a ReadByHandle: the last accepted record of the resource">
         <field name="correlationId" id="1" type="int64" description="Of the request"/>
         <field name="token" id="2" type="int64" description="Token of the record"/>
         <field name="sequence" id="3" type="int64" description="Sequence of the record"/>
         <field name="generation" id="4" type="int64" description="Generation of the record"/>
         <field name="position" id="5" type="int64" description="Position of the record"/>
-        <field name="handle" id="6" type="int32" description="The gateway's number of the resource"/>
+        <field name="handle" id="6" type="int32" description="The resource's handle"/>
         <field name="payloadCrc" id="7" type="uint32" description="CRC32C of the payload"/>
         <data name="payload" id="8" type="payloadEncoding" description="The record's bytes"/>
     </sbe:message>
 
-    <sbe:message name="RequestRefused" id="26" description="Refuses what has no refusal of its own: a hello, a read, bytes that are no request">
-        <field name="correlationId" id="1" type="int64" description="Of the request; 0 where it could not be read, and before a login"/>
-        <field name="templateId" id="2" type="int32" description="Template of the refused message, 0 where it could not be read"/>
-        <field name="verdict" id="3" type="verdictCode" description="The rule that refused"/>
+    <sbe:message name="RequestRefused" id="26" description="Refuses a request that has no refusal message of its own: a Hello, a read, or an undecodable message">
+        <field name="correlationId" id="1" type="int64" description="Of the request; 0 if it could not be decoded, and before a login"/>
+        <field name="templateId" id="2" type="int32" description="Template of the refused message, 0 if it could not be decoded"/>
+        <field name="verdict" id="3" type="verdictCode" description="The reason for the refusal"/>
     </sbe:message>
 
-    <sbe:message name="ReplayBegun" id="27" description="Records follow">
+    <sbe:message name="ReplayBegun" id="27" description="The Replay was accepted, and records follow">
         <field name="journalId" id="1" type="int64" description="Random identity of the journal"/>
-        <field name="generation" id="2" type="int64" description="Run of the gateway as the journal's writer"/>
+        <field name="generation" id="2" type="int64" description="The gateway's generation"/>
     </sbe:message>
 
     <sbe:message name="ReplayedRecord" id="28" description="One accepted record, durable at the gateway's level">
@@ -207,18 +207,18 @@
         <data name="payload" id="7" type="payloadEncoding" description="The record's bytes"/>
     </sbe:message>
 
-    <sbe:message name="ReplayEnded" id="29" description="The last message of a replay, or the only one where it was refused">
-        <field name="positionFirst" id="1" type="int64" description="Where the journal's history begins now, in TRIMMED, else 0"/>
-        <field name="verdict" id="2" type="verdictCode" description="FOUND: everything that was asked for was sent; else the rule that refused, or ended it"/>
+    <sbe:message name="ReplayEnded" id="29" description="The last message of a replay, or the only one if it was refused">
+        <field name="positionFirst" id="1" type="int64" description="For TRIMMED, the first retained position; else 0"/>
+        <field name="verdict" id="2" type="verdictCode" description="FOUND if all requested records were sent; else why the replay was refused or ended"/>
     </sbe:message>
 
-    <sbe:message name="LoginChallenge" id="30" description="Answers a Login">
-        <data name="challenge" id="1" type="loginEncoding" description="LoginChallenge: nonce, salt and iterations"/>
+    <sbe:message name="LoginChallenge" id="30" description="The response to a Login, or the server's signature after a LoginProof">
+        <data name="challenge" id="1" type="loginEncoding" description="LoginChallenge (nonce, salt and iterations) or ServerSignature"/>
     </sbe:message>
 
-    <sbe:message name="LoginAccepted" id="31" description="The client is let in: what was refused with LOGIN_REQUIRED may be sent again"/>
+    <sbe:message name="LoginAccepted" id="31" description="The login succeeded; a request that was refused with LOGIN_REQUIRED may be sent again"/>
 
-    <sbe:message name="ReplayProgress" id="32" description="How far the gateway has read its journal for a follower that asked for these messages">
+    <sbe:message name="ReplayProgress" id="32" description="How far the gateway has read its journal, for a Replay with following 2">
         <field name="position" id="1" type="int64" description="Every requested record up to here has been sent"/>
         <field name="positionEnd" id="2" type="int64" description="Of the journal's last durable record"/>
         <field name="generationTrimmed" id="3" type="int64" description="Of the last record that retention has removed, 0 if there is none"/>
@@ -226,19 +226,19 @@
 
     <!-- client to sequencer -->
 
-    <sbe:message name="Acquire" id="40" description="Asks for the lease of a resource">
-        <field name="clientId" id="1" type="int64" description="The client that shall hold it"/>
+    <sbe:message name="Acquire" id="40" description="Requests the lease on a resource">
+        <field name="clientId" id="1" type="int64" description="The client that is to hold it"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <field name="ttlMs" id="3" type="int64" description="How long the lease shall run, in milliseconds of log time"/>
+        <field name="ttlMs" id="3" type="int64" description="The lease's time to live, in milliseconds of log time"/>
         <field name="waitMs" id="4" type="int64" description="How long to wait in the queue, in milliseconds of log time; 0: do not wait"/>
         <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Renew" id="41" description="Prolongs a lease">
+    <sbe:message name="Renew" id="41" description="Extends a lease">
         <field name="clientId" id="1" type="int64" description="The holder"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
         <field name="token" id="3" type="int64" description="Token of the lease"/>
-        <field name="ttlMs" id="4" type="int64" description="How long the lease shall run from now, in milliseconds of log time"/>
+        <field name="ttlMs" id="4" type="int64" description="The lease's time to live from now, in milliseconds of log time"/>
         <data name="resource" id="5" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
@@ -249,11 +249,11 @@
         <data name="resource" id="4" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="ListLeases" id="43" description="Asks for a page of the live leases, in the order of their names">
-        <field name="clientId" id="1" type="int64" description="The client that asks"/>
+    <sbe:message name="ListLeases" id="43" description="Requests a page of the live leases, in name order">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <data name="prefix" id="3" type="nameEncoding" description="Only names that begin so; may be empty"/>
-        <data name="after" id="4" type="nameEncoding" description="Only names behind this one; may be empty"/>
+        <data name="prefix" id="3" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
+        <data name="after" id="4" type="nameEncoding" description="Selects the names that sort after this one; may be empty"/>
     </sbe:message>
 
     <sbe:message name="CancelWait" id="44" description="Ends a wait in the queue of a resource">
@@ -263,23 +263,23 @@
         <data name="resource" id="4" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Revoke" id="45" description="Ends a lease whoever holds it; an operator's command">
+    <sbe:message name="Revoke" id="45" description="Ends any client's lease; an operator's command">
         <field name="clientId" id="1" type="int64" description="The operator's client, which gets a fresh token"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <field name="token" id="3" type="int64" description="Token of the lease that shall end"/>
+        <field name="token" id="3" type="int64" description="Token of the lease to end"/>
         <data name="resource" id="4" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Describe" id="46" description="Asks who holds a resource">
-        <field name="clientId" id="1" type="int64" description="The client that asks"/>
+    <sbe:message name="Describe" id="46" description="Requests the state of a resource's lease">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
         <data name="resource" id="3" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Watch" id="47" description="Asks to be told what happens to leases; the same request again is the same watch, moved to this session">
+    <sbe:message name="Watch" id="47" description="Subscribes to lease events; a repeated request moves the same watch to this session">
         <field name="clientId" id="1" type="int64" description="The client that watches"/>
-        <field name="requestId" id="2" type="int64" description="Unique for this client; the watch's name from then on"/>
-        <data name="prefix" id="3" type="nameEncoding" description="Only names that begin so; may be empty"/>
+        <field name="requestId" id="2" type="int64" description="Unique for this client; identifies the watch from then on"/>
+        <data name="prefix" id="3" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
     </sbe:message>
 
     <sbe:message name="Unwatch" id="48" description="Ends a watch">
@@ -288,122 +288,122 @@
         <field name="watchRequestId" id="3" type="int64" description="Of the Watch"/>
     </sbe:message>
 
-    <sbe:message name="RaiseFloor" id="49" description="Asks that every token from now on be above one that another life of the sequencer issued">
-        <field name="clientId" id="1" type="int64" description="The client that asks"/>
+    <sbe:message name="RaiseFloor" id="49" description="Raises the token floor above a token that an earlier incarnation of the sequencer issued">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <field name="proof" id="3" type="int64" description="The gateway's MAC that the proven grant was opened; 0 in an operator's word"/>
+        <field name="proof" id="3" type="int64" description="The gateway's MAC that the proven grant was opened; 0 in an operator's command"/>
         <field name="token" id="4" type="int64" description="Token of the proven grant, positive"/>
-        <field name="provenClientId" id="5" type="int64" description="Client of the proven grant; 0 in an operator's word"/>
-        <data name="resource" id="6" type="nameEncoding" description="Resource of the proven grant; empty: an operator's word, which needs no proof"/>
+        <field name="provenClientId" id="5" type="int64" description="Client of the proven grant; 0 in an operator's command"/>
+        <data name="resource" id="6" type="nameEncoding" description="Resource of the proven grant; empty in an operator's command, which needs no proof"/>
     </sbe:message>
 
-    <sbe:message name="ChangeKey" id="50" description="Makes a key of the seals live, or no longer; an operator's command">
+    <sbe:message name="ChangeKey" id="50" description="Adds or retires a seal key; an operator's command">
         <field name="clientId" id="1" type="int64" description="The operator's client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
         <field name="fingerprint" id="3" type="int64" description="Of the key"/>
-        <field name="revision" id="4" type="int64" description="Of the live keys that the change is meant for"/>
+        <field name="revision" id="4" type="int64" description="The expected revision of the live keys"/>
         <field name="mac" id="5" type="int64" description="MAC over fingerprint, revision and action by the newest live key"/>
         <field name="action" id="6" type="keyActionCode" description="What to do with the key"/>
     </sbe:message>
 
-    <sbe:message name="DescribeKeys" id="51" description="Asks which keys of the seals are live">
-        <field name="clientId" id="1" type="int64" description="The client that asks"/>
+    <sbe:message name="DescribeKeys" id="51" description="Requests the live seal keys">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
     </sbe:message>
 
-    <sbe:message name="ChangeAccess" id="52" description="Gives rights to a principal, or takes them; an operator's command">
+    <sbe:message name="ChangeAccess" id="52" description="Adds or removes a principal's rights; an operator's command">
         <field name="clientId" id="1" type="int64" description="The operator's client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <field name="revision" id="3" type="int64" description="How often the rules changed, as the operator knows it"/>
-        <field name="allowed" id="4" type="uint8" description="1: the rights are given; 0: they are taken"/>
-        <field name="rights" id="5" type="rightsBits" description="Which rights"/>
-        <data name="principal" id="6" type="nameEncoding" description="Whose; * for everybody"/>
-        <data name="prefix" id="7" type="nameEncoding" description="For names that begin so; may be empty"/>
+        <field name="revision" id="3" type="int64" description="The expected revision of the access rules"/>
+        <field name="allowed" id="4" type="uint8" description="1 adds the rights, 0 removes them"/>
+        <field name="rights" id="5" type="rightsBits" description="The rights to add or remove"/>
+        <data name="principal" id="6" type="nameEncoding" description="The principal's name; * for everybody"/>
+        <data name="prefix" id="7" type="nameEncoding" description="The prefix of the resource names that the rule covers; may be empty"/>
     </sbe:message>
 
-    <sbe:message name="DescribeAccess" id="53" description="Asks for a page of the rules of who may do what; an operator's command">
+    <sbe:message name="DescribeAccess" id="53" description="Requests a page of the access rules; an operator's command">
         <field name="clientId" id="1" type="int64" description="The operator's client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <field name="from" id="3" type="int32" description="Place of the first rule of the page, from 0"/>
+        <field name="from" id="3" type="int32" description="Index of the first rule of the page, from 0"/>
     </sbe:message>
 
     <sbe:message name="ChangeLimits" id="54" description="Sets the limits of the lease table; an operator's command">
         <field name="clientId" id="1" type="int64" description="The operator's client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
-        <field name="revision" id="3" type="int64" description="How often the limits changed, as the operator knows it"/>
-        <field name="values" id="4" type="limitValues" description="All limits, those that shall stay included"/>
+        <field name="revision" id="3" type="int64" description="The expected revision of the limits"/>
+        <field name="values" id="4" type="limitValues" description="A value for every limit, including those that do not change"/>
     </sbe:message>
 
-    <sbe:message name="DescribeLimits" id="55" description="Asks for the limits of the lease table">
-        <field name="clientId" id="1" type="int64" description="The client that asks"/>
+    <sbe:message name="DescribeLimits" id="55" description="Requests the limits of the lease table">
+        <field name="clientId" id="1" type="int64" description="The requesting client"/>
         <field name="requestId" id="2" type="int64" description="Unique for this client"/>
     </sbe:message>
 
     <!-- sequencer to client -->
 
-    <sbe:message name="Granted" id="60" description="The lease is yours">
+    <sbe:message name="Granted" id="60" description="The lease was granted">
         <field name="requestId" id="1" type="int64" description="Of the Acquire"/>
         <field name="clientId" id="2" type="int64" description="The holder"/>
         <field name="token" id="3" type="int64" description="Token of the grant"/>
         <field name="seal" id="4" type="int64" description="MAC over token, clientId and resource; 0 without a key"/>
         <field name="ttlMs" id="5" type="int64" description="The lease's time to live, in milliseconds of log time"/>
-        <field name="remainingMs" id="6" type="int64" description="What is left of it, in milliseconds of log time"/>
+        <field name="remainingMs" id="6" type="int64" description="Time left on the lease, in milliseconds of log time"/>
         <data name="resource" id="7" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Queued" id="61" description="Somebody else holds the lease; a Granted or a wait timed out follows">
+    <sbe:message name="Queued" id="61" description="Another client holds the lease; a Granted or a LeaseRefused follows when the wait ends">
         <field name="requestId" id="1" type="int64" description="Of the Acquire"/>
         <field name="clientId" id="2" type="int64" description="The client that waits"/>
-        <field name="place" id="3" type="int32" description="Place in the queue, from 1"/>
+        <field name="place" id="3" type="int32" description="Position in the queue, from 1"/>
     </sbe:message>
 
-    <sbe:message name="Denied" id="62" description="Somebody else holds the lease, and the caller does not wait">
+    <sbe:message name="Denied" id="62" description="Another client holds the lease, and the Acquire does not wait">
         <field name="requestId" id="1" type="int64" description="Of the Acquire"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="token" id="3" type="int64" description="Token of the holder"/>
-        <field name="remainingMs" id="4" type="int64" description="What is left of the holder's lease, in milliseconds of log time"/>
+        <field name="remainingMs" id="4" type="int64" description="Time left on the holder's lease, in milliseconds of log time"/>
         <field name="holder" id="5" type="int64" description="clientId of the holder"/>
     </sbe:message>
 
-    <sbe:message name="Renewed" id="63" description="The lease was prolonged">
+    <sbe:message name="Renewed" id="63" description="The lease was extended">
         <field name="requestId" id="1" type="int64" description="Of the Renew"/>
         <field name="clientId" id="2" type="int64" description="The holder"/>
         <field name="token" id="3" type="int64" description="Token of the grant"/>
         <field name="seal" id="4" type="int64" description="The grant sealed with the newest key; 0 without a key"/>
         <field name="ttlMs" id="5" type="int64" description="The lease's time to live, in milliseconds of log time"/>
-        <field name="remainingMs" id="6" type="int64" description="What is left of it, in milliseconds of log time"/>
+        <field name="remainingMs" id="6" type="int64" description="Time left on the lease, in milliseconds of log time"/>
     </sbe:message>
 
-    <sbe:message name="LeaseRefused" id="64" description="Any refusal of a sequencer's command, and the end of a wait">
-        <field name="requestId" id="1" type="int64" description="Of the command, 0 where it could not be read"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked, 0 where it could not be read"/>
+    <sbe:message name="LeaseRefused" id="64" description="A command was refused, or a wait ended without a grant">
+        <field name="requestId" id="1" type="int64" description="Of the command, 0 if it could not be decoded"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client, 0 if that could not be decoded"/>
         <field name="currentToken" id="3" type="int64" description="Token of the current holder of the resource, 0 if none"/>
         <field name="currentHolder" id="4" type="int64" description="clientId of the current holder of the resource, 0 if none"/>
-        <field name="verdict" id="5" type="leaseVerdictCode" description="The rule that refused"/>
-        <field name="reason" id="6" type="leaseEndCode" description="How the caller's lease ended, where a lease was lost, else 0"/>
+        <field name="verdict" id="5" type="leaseVerdictCode" description="The reason for the refusal"/>
+        <field name="reason" id="6" type="leaseEndCode" description="For LEASE_LOST, how the client's lease ended; else 0"/>
     </sbe:message>
 
     <sbe:message name="Released" id="65" description="The lease was ended by its holder">
         <field name="requestId" id="1" type="int64" description="Of the Release"/>
-        <field name="clientId" id="2" type="int64" description="The holder that was"/>
+        <field name="clientId" id="2" type="int64" description="The former holder"/>
         <field name="token" id="3" type="int64" description="Token of the lease"/>
     </sbe:message>
 
-    <sbe:message name="Leases" id="66" description="A page of live leases; ask again behind its last name while there may be more">
+    <sbe:message name="Leases" id="66" description="A page of live leases; while more is 1, request the next page after the name in last">
         <field name="requestId" id="1" type="int64" description="Of the ListLeases"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
-        <field name="more" id="3" type="uint8" description="1 if there may be leases behind this page, else 0"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
+        <field name="more" id="3" type="uint8" description="1 if there may be leases after this page, else 0"/>
         <group name="lease" id="4" dimensionType="groupSizeEncoding" description="The leases of this page">
             <field name="holder" id="5" type="int64" description="clientId of the holder"/>
             <field name="token" id="6" type="int64" description="Token of the lease"/>
-            <field name="remainingMs" id="7" type="int64" description="What is left of it, in milliseconds of log time"/>
-            <field name="waiters" id="8" type="int32" description="How many wait for it"/>
+            <field name="remainingMs" id="7" type="int64" description="Time left on the lease, in milliseconds of log time"/>
+            <field name="waiters" id="8" type="int32" description="Number of waiters"/>
             <data name="resource" id="9" type="nameEncoding" description="Name of the resource"/>
         </group>
-        <data name="last" id="10" type="nameEncoding" description="Behind which the next page begins, whether it is on this one or not; empty on the last page"/>
+        <data name="last" id="10" type="nameEncoding" description="The name after which the next page starts, which need not be on this page; empty on the last page"/>
     </sbe:message>
 
-    <sbe:message name="WaitCancelled" id="67" description="The wait was ended; its Acquire is answered so from now on">
+    <sbe:message name="WaitCancelled" id="67" description="The wait was cancelled; its Acquire gets WAIT_CANCELLED from now on">
         <field name="requestId" id="1" type="int64" description="Of the CancelWait"/>
         <field name="clientId" id="2" type="int64" description="The client that waited"/>
         <field name="waitRequestId" id="3" type="int64" description="Of the Acquire that waited"/>
@@ -419,92 +419,92 @@
         <data name="resource" id="7" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Described" id="69" description="Who holds a resource">
+    <sbe:message name="Described" id="69" description="The state of a resource's lease">
         <field name="requestId" id="1" type="int64" description="Of the Describe"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="holder" id="3" type="int64" description="clientId of the holder, 0 if none"/>
-        <field name="token" id="4" type="int64" description="Token of the lease, 0: nobody holds it"/>
+        <field name="token" id="4" type="int64" description="Token of the lease, 0 if there is none"/>
         <field name="ttlMs" id="5" type="int64" description="The lease's time to live, in milliseconds of log time"/>
-        <field name="remainingMs" id="6" type="int64" description="What is left of it, in milliseconds of log time"/>
-        <field name="waiters" id="7" type="int32" description="How many wait for it"/>
+        <field name="remainingMs" id="6" type="int64" description="Time left on the lease, in milliseconds of log time"/>
+        <field name="waiters" id="7" type="int32" description="Number of waiters"/>
         <data name="resource" id="8" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="Watching" id="70" description="Events behind this revision will be told">
+    <sbe:message name="Watching" id="70" description="The watch has started, and receives the events after this revision">
         <field name="requestId" id="1" type="int64" description="Of the Watch"/>
         <field name="clientId" id="2" type="int64" description="The client that watches"/>
         <field name="revision" id="3" type="int64" description="Lease events so far"/>
     </sbe:message>
 
-    <sbe:message name="LeaseEvent" id="71" description="What happened to a lease">
+    <sbe:message name="LeaseEvent" id="71" description="A change to a watched lease">
         <field name="watchRequestId" id="1" type="int64" description="Of the Watch"/>
         <field name="clientId" id="2" type="int64" description="The client that watches"/>
-        <field name="revision" id="3" type="int64" description="Number of this event among all lease events; those of other names are not told"/>
-        <field name="holder" id="4" type="int64" description="clientId of the holder, or of the one that was"/>
+        <field name="revision" id="3" type="int64" description="Number of this event among all lease events, including those that the watch does not match"/>
+        <field name="holder" id="4" type="int64" description="clientId of the current or former holder"/>
         <field name="token" id="5" type="int64" description="Token of the lease"/>
-        <field name="remainingMs" id="6" type="int64" description="What is left of the lease, in milliseconds of log time; 0 where it ended"/>
+        <field name="remainingMs" id="6" type="int64" description="Time left on the lease, in milliseconds of log time; 0 if it has ended"/>
         <field name="kind" id="7" type="eventKindCode" description="What happened"/>
         <data name="resource" id="8" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
-    <sbe:message name="WatchDropped" id="72" description="The watcher did not keep up: nothing more is told until it watches again">
+    <sbe:message name="WatchDropped" id="72" description="The watcher did not keep up, and gets no more events until it watches again">
         <field name="watchRequestId" id="1" type="int64" description="Of the Watch"/>
         <field name="clientId" id="2" type="int64" description="The client that watches"/>
-        <field name="revision" id="3" type="int64" description="Of the last event that was told, or of the Watching; 0 where this node does not know"/>
+        <field name="revision" id="3" type="int64" description="Of the last event sent, or of the Watching; 0 if this node does not know it"/>
     </sbe:message>
 
-    <sbe:message name="Unwatched" id="73" description="The watch is no more">
+    <sbe:message name="Unwatched" id="73" description="The watch has ended">
         <field name="requestId" id="1" type="int64" description="Of the Unwatch"/>
         <field name="clientId" id="2" type="int64" description="The client that watched"/>
         <field name="watchRequestId" id="3" type="int64" description="Of the Watch"/>
     </sbe:message>
 
-    <sbe:message name="FloorRaised" id="74" description="The term offset was raised: every token from now on is above the one told">
+    <sbe:message name="FloorRaised" id="74" description="The term offset was raised: every future token is above the one in the command">
         <field name="requestId" id="1" type="int64" description="Of the RaiseFloor"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="termOffset" id="3" type="int64" description="What is added to the leadership term from now on"/>
     </sbe:message>
 
-    <sbe:message name="FloorKept" id="75" description="The next token was above the one told already: nothing was changed">
+    <sbe:message name="FloorKept" id="75" description="The next token was already above the one in the command: nothing was changed">
         <field name="requestId" id="1" type="int64" description="Of the RaiseFloor"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
         <field name="termOffset" id="3" type="int64" description="What is added to the leadership term"/>
     </sbe:message>
 
-    <sbe:message name="Keys" id="80" description="The live keys of the seals, by their fingerprints">
+    <sbe:message name="Keys" id="80" description="The live seal keys, by their fingerprints">
         <field name="requestId" id="1" type="int64" description="Of the DescribeKeys or the ChangeKey"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
-        <field name="revision" id="3" type="int64" description="Count of the changes; 0: there never was a key"/>
-        <field name="newest" id="4" type="int64" description="Fingerprint of the key that seals; without meaning where none is live"/>
-        <field name="older" id="5" type="int64" description="Fingerprint of the other one; without meaning where less than two are live"/>
-        <field name="retirementPosition" id="6" type="int64" description="Of the latest retirement in the cluster's log, 0 if none: snapshots behind it ask for no retired key"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
+        <field name="revision" id="3" type="int64" description="Number of changes; 0 if there has never been a key"/>
+        <field name="newest" id="4" type="int64" description="Fingerprint of the key that seals; meaningless if none is live"/>
+        <field name="older" id="5" type="int64" description="Fingerprint of the other key; meaningless if fewer than two are live"/>
+        <field name="retirementPosition" id="6" type="int64" description="Of the latest retirement in the cluster's log, 0 if none; later snapshots need no retired key"/>
         <field name="live" id="7" type="uint8" description="Live keys: 0 to 2"/>
     </sbe:message>
 
-    <sbe:message name="Access" id="81" description="Rules of who may do what: a page of them, or the one that was changed">
+    <sbe:message name="Access" id="81" description="A page of the access rules, or the one rule that was changed">
         <field name="requestId" id="1" type="int64" description="Of the ChangeAccess or DescribeAccess"/>
         <field name="clientId" id="2" type="int64" description="The operator's client"/>
-        <field name="revision" id="3" type="int64" description="How often the rules changed; pages of one revision belong together"/>
-        <field name="rules" id="4" type="int32" description="How many rules there are; 0: everybody may do everything"/>
-        <field name="from" id="5" type="int32" description="Place of the first rule of the page, from 0"/>
-        <field name="more" id="6" type="uint8" description="1 if there are rules behind this page, else 0"/>
+        <field name="revision" id="3" type="int64" description="Number of changes; pages are consistent only if they have the same revision"/>
+        <field name="rules" id="4" type="int32" description="Total number of rules; with 0, everything is allowed"/>
+        <field name="from" id="5" type="int32" description="Index of the first rule of the page, from 0"/>
+        <field name="more" id="6" type="uint8" description="1 if there are rules after this page, else 0"/>
         <group name="rule" id="7" dimensionType="groupSizeEncoding" description="The rules of this page, in their order">
-            <field name="rights" id="8" type="rightsBits" description="Which rights; 0: the rule is no more"/>
-            <data name="principal" id="9" type="nameEncoding" description="Whose; * for everybody"/>
-            <data name="prefix" id="10" type="nameEncoding" description="For names that begin so; may be empty"/>
+            <field name="rights" id="8" type="rightsBits" description="The rule's rights; 0 if it was removed"/>
+            <data name="principal" id="9" type="nameEncoding" description="The principal's name; * for everybody"/>
+            <data name="prefix" id="10" type="nameEncoding" description="The prefix of the resource names that the rule covers; may be empty"/>
         </group>
     </sbe:message>
 
     <sbe:message name="Limits" id="82" description="The limits of the lease table">
         <field name="requestId" id="1" type="int64" description="Of the DescribeLimits or the ChangeLimits"/>
-        <field name="clientId" id="2" type="int64" description="The client that asked"/>
-        <field name="revision" id="3" type="int64" description="How often they changed; 0: they are those that the cluster began with"/>
-        <field name="values" id="4" type="limitValues" description="All limits, as they are now"/>
+        <field name="clientId" id="2" type="int64" description="The requesting client"/>
+        <field name="revision" id="3" type="int64" description="Number of changes; 0 for the initial limits"/>
+        <field name="values" id="4" type="limitValues" description="The current value of every limit"/>
     </sbe:message>
 
     <!-- between a client and either server -->
 
-    <sbe:message name="Identify" id="100" description="Names the client, and asks for HolderIdentity messages in this session; has no response">
+    <sbe:message name="Identify" id="100" description="Sets the client's label, and requests HolderIdentity messages in this session; has no response">
         <field name="requestId" id="1" type="int64" description="Returned by a sequencer that refuses the message; 0 at a gateway"/>
         <field name="clientId" id="2" type="int64" description="The client that the label names"/>
         <data name="label" id="3" type="nameEncoding" description="UTF-8, 0 to 128 bytes, without control characters"/>
@@ -513,6 +513,6 @@
     <sbe:message name="HolderIdentity" id="101" description="Precedes a response that names this holder; only after Identify">
         <field name="clientId" id="1" type="int64" description="The holder"/>
         <data name="label" id="2" type="nameEncoding" description="As the holder sent it; empty if it sent none"/>
-        <data name="principal" id="3" type="nameEncoding" description="Under which it logged in; empty without a login"/>
+        <data name="principal" id="3" type="nameEncoding" description="The name under which it logged in; empty without a login"/>
     </sbe:message>
 </sbe:messageSchema>
