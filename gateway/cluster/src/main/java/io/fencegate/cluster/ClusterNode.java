@@ -148,7 +148,7 @@ public final class ClusterNode implements AutoCloseable {
         return NodeDirectories.setAside(directory);
     }
 
-    /** {@return the ID that all members share for the life of the cluster; 0 until just before the service starts} */
+    /** {@return the ID that all members share for the cluster's lifetime; 0 until just before the service starts} */
     public long clusterId() {
         return clusterId;
     }
@@ -219,7 +219,7 @@ public final class ClusterNode implements AutoCloseable {
     @Override
     public void close() {
         isStopped.set(true);
-        // It may be starting the others.
+        // The maintenance thread goes first, because it may be starting the other components.
         CloseHelper.close(maintenanceRunner);
         final boolean hasFollowers =
                 consensusModule != null && isLeader() && config.members().size() > 1;
@@ -228,7 +228,7 @@ public final class ClusterNode implements AutoCloseable {
         CloseHelper.closeAll(archive, driver, this::recordProgress, directories);
     }
 
-    /** A settled node takes part at once; another hears its members first. */
+    /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
     private void start(final boolean isSettled) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
         idleStrategies = NodeIdling.of(config);
@@ -247,7 +247,7 @@ public final class ClusterNode implements AutoCloseable {
         AgentRunner.startOnThread(maintenanceRunner, contexts.named(ClusterThread.MAINTENANCE));
     }
 
-    /** The driver tells the end of a log with its next heartbeat for that log. */
+    /** Lets the driver signal the end of the log stream, which it does in its next heartbeat for that stream. */
     private static void awaitFarewell() {
         final long deadlineNs = System.nanoTime() + FAREWELL_NS;
         for (long leftNs = FAREWELL_NS; leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
@@ -299,14 +299,16 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Only the service reads images on another thread than its conductor's. Closed ones stay mapped for longer than any
-     * pause that the node survives.
+     * Only the service reads images on a thread other than its conductor's. Closed images must stay mapped for longer
+     * than any pause that the node survives.
      */
     private static void outlastPauses(final Aeron.Context service) {
         service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
     }
 
-    /** Aeron reports the time at the end of each duty cycle, and the service may already be listening for that. */
+    /**
+     * Hooks into the time that Aeron reports at the end of each duty cycle, keeping any consumer set by the service.
+     */
     private void watchJoins(final ConsensusModule.Context context) {
         final Function<ConsensusModule.Context, LongConsumer> hostedConsumers = context.clusterTimeConsumerSupplier();
         context.clusterTimeConsumerSupplier(concluded -> {
@@ -321,7 +323,7 @@ public final class ClusterNode implements AutoCloseable {
             try {
                 directories.recordProgress(maintenance.log());
             } catch (final CorruptFileException | UncheckedIOException e) {
-                // The running node works from memory. The next start decides, when no file is being written.
+                // The running node works from memory. The next start checks the files, when none is being written.
                 errors.onError(e);
             }
         }
@@ -338,8 +340,8 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * A service that lags when the log closes can miss its last entries. Aeron then refuses to join it to the next log and
-     * carries on, while the consensus module waits for it for ever. A restart replays the entries.
+     * A service that lags when the log closes can miss its last entries. Aeron then refuses to join it to the next log
+     * and carries on, while the consensus module waits for it forever. A restart replays the entries.
      */
     private void onServiceError(final Throwable error) {
         if (error instanceof ClusterException
@@ -370,7 +372,7 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
-    /** What goes wrong while it ends is nothing to mend. */
+    /** Errors during shutdown need no action, and are not reported. */
     private void onError(final String fact) {
         if (!isStopped.get()) {
             tell("member " + config.memberId() + " " + fact);
@@ -381,11 +383,11 @@ public final class ClusterNode implements AutoCloseable {
         listener.onProgress(config.memberId(), fact);
     }
 
-    /** What the maintenance agent starts when it is time. */
+    /** Starts components for the maintenance agent and receives its events. */
     private final class Parts implements NodeParts {
         private boolean hasCopied;
 
-        /** The driver closes the copy's socket at its next timer, and catching up binds the same port. */
+        /** The driver closes the log copy's socket only at its next timer, and catch-up binds the same port. */
         private void awaitCatchupPort() {
             final MemberAddress self = config.self();
             final long deadlineNs = System.nanoTime() + PORT_RELEASE_NS;

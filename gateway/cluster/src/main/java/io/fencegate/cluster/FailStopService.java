@@ -13,11 +13,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Stops the node at the first throwable of the service that it wraps. Without it an exception would skip the committed
- * message that caused it and go on, on this node alone, and an error would leave a leader that looks alive and
- * serves nobody. Tells of each duty cycle, so that a service that stands still is noticed.
+ * Stops the node at the first throwable from the service that it wraps. Otherwise an exception would make this node
+ * alone skip a committed message, and an error would leave a leader that looks alive but serves no client. Also records
+ * each duty cycle, so that a stalled service is detected.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class FailStopService implements ClusteredService {
     private final ClusteredService service;
@@ -30,10 +30,8 @@ public final class FailStopService implements ClusteredService {
     /**
      * Wraps a service.
      *
-     * @param service that must not throw
-     * @param role the name of the service
-     * @param memberId of the node
-     * @param listener told when it did, before the node stops
+     * @param role the service's name in messages
+     * @param listener notified of a failure before the node stops
      * @param progress records each duty cycle
      */
     public FailStopService(
@@ -166,7 +164,7 @@ public final class FailStopService implements ClusteredService {
 
     private AgentTerminationException stopped(final String callback, final Throwable cause) {
         if (cause instanceof AgentTerminationException) {
-            // Aeron itself ends the thread: the node is being closed, or its consensus module is gone.
+            // Aeron itself is ending the thread: the node is closing, or its consensus module has stopped.
             return (AgentTerminationException) cause;
         }
         listener.onStopped(

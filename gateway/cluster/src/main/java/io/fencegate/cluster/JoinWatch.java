@@ -5,13 +5,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Finds a node that hangs while it joins a leader's log. If that log closes after the consensus module has subscribed to it
- * and before the service has, Aeron lets the service wait for it for ever, and the consensus module for the service.
+ * Detects a node that hangs while joining a leader's log. If that log closes after the consensus module has subscribed
+ * to it but before the service has, the service waits for it forever, and the consensus module waits for the service.
  */
 final class JoinWatch {
     static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
 
-    /** A longer gap between two checks is a pause of the whole process, and counts only this much. */
+    /** A longer gap between two checks is a pause of the whole process, and counts as only this long. */
     private static final long STEP_MAX_MS = TimeUnit.SECONDS.toMillis(2);
 
     private static final long NOT_JOINING = 0;
@@ -32,7 +32,7 @@ final class JoinWatch {
         }
     }
 
-    /** Whether one duty cycle of a join has lasted too long. The maintenance thread calls it about once a second. */
+    /** Returns whether one duty cycle of a join has lasted too long. Called by the maintenance thread on each tick. */
     boolean isStuck(final long nowMs) {
         final long cycle = joiningCycle.getAcquire();
         final boolean isBlocked = cycle != NOT_JOINING && cycle == checkedCycle;

@@ -7,10 +7,10 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * The clock that stamps the log: the wall clock once, when it is made, and from then on only elapsed time, so that an
- * operator or a time daemon who sets the wall clock neither freezes the cluster nor floods it. It never goes back.
+ * The clock that timestamps the log. It reads the wall clock once, when it is created, and then adds elapsed time. A
+ * step of the wall clock therefore neither freezes the cluster's timers nor fires them all. It never goes backwards.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class MonotonicClock implements ClusterClock, EpochClock {
     private final LongSupplier elapsedNs;
@@ -21,7 +21,7 @@ final class MonotonicClock implements ClusterClock, EpochClock {
         this(System.currentTimeMillis(), System::nanoTime);
     }
 
-    /** A clock that starts at an epoch time and goes on with the given nanoseconds. */
+    /** Creates a clock that starts at the given epoch time and advances with the given nanosecond source. */
     MonotonicClock(final long startMs, final LongSupplier elapsedNs) {
         this.elapsedNs = elapsedNs;
         epochOffsetNs = TimeUnit.MILLISECONDS.toNanos(startMs) - elapsedNs.getAsLong();

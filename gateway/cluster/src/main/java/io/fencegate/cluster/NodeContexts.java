@@ -32,10 +32,10 @@ import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Turns the configuration of a node into what Aeron wants to know for each of its four parts. They share one clock, and
- * a thread each.
+ * Builds the Aeron contexts of a node's components from its configuration. The components share one clock, and each has
+ * its own thread.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class NodeContexts {
     /** Members refuse to follow a leader of another major version. */
@@ -44,7 +44,9 @@ final class NodeContexts {
     private static final int TERM_LENGTH_LOG = 1024 * 1024;
     private static final int TERM_LENGTH = 128 * 1024;
 
-    /** So much of a snapshot is written, and synced, at once: commands wait until all of it is. */
+    /**
+     * Limits how much of a snapshot is written and synced at once. Commands wait until the whole snapshot is written.
+     */
     private static final int TERM_LENGTH_SNAPSHOT = 1024 * 1024;
 
     /** An election waits several intervals for the driver to release the old log. Aeron's default is one second. */
@@ -55,8 +57,9 @@ final class NodeContexts {
     private static final String UDP = "aeron:udp?term-length=" + TERM_LENGTH;
 
     /**
-     * What is said here goes before what a client says: how long its last words wait for it is not its choice, nor is an
-     * interface, whose name Aeron looks up by itself. The wildcard address binds IPv6 sockets too.
+     * These parameters override those in a client's response channel. A client must not choose how long its publication
+     * lingers, nor an interface, whose name Aeron would resolve without the node's resolver. The wildcard address binds
+     * IPv6 sockets too.
      */
     private static final String EGRESS = UDP + "|linger=5s|interface=0.0.0.0";
 
@@ -165,7 +168,7 @@ final class NodeContexts {
                 .terminationHook(terminationHook);
     }
 
-    /** A copy of the leader's newest snapshot and of its log from there on. */
+    /** Returns the context for copying the leader's newest snapshot and the log after it. */
     ClusterBackup.Context copy(final Runnable terminationHook) {
         final MemberAddress self = config.self();
         final List<String> others = new ArrayList<>(MemberAddress.consensusEndpoints(config.members()));
@@ -191,7 +194,7 @@ final class NodeContexts {
                 .terminationHook(terminationHook);
     }
 
-    /** A session of that client with the node's own archive. */
+    /** Returns the context of the maintenance client's session with the node's own archive. */
     AeronArchive.Context maintenanceArchive(final Aeron aeron) {
         return new AeronArchive.Context()
                 .aeron(aeron)
@@ -203,7 +206,7 @@ final class NodeContexts {
                 .errorHandler(errorHandler);
     }
 
-    /** A client of the node's own driver that is run by its user's thread. */
+    /** Returns the context of the maintenance agent's Aeron client, whose conductor runs on the agent's thread. */
     Aeron.Context maintenance() {
         return new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
@@ -215,7 +218,7 @@ final class NodeContexts {
                 .errorHandler(errorHandler);
     }
 
-    /** The clock that all parts of the node share. */
+    /** Returns the clock that all components of the node share. */
     MonotonicClock clock() {
         return clock;
     }
@@ -232,7 +235,7 @@ final class NodeContexts {
                 : "aeron:udp?term-length=" + TERM_LENGTH_LOG;
     }
 
-    /** Makes that thread of the node. It takes its name itself: Aeron gives it another before it starts, which tells no node. */
+    /** Returns a factory whose thread names itself when it runs. Aeron would give it a name that identifies no node. */
     ThreadFactory named(final ClusterThread which) {
         final String name = config.role().threadName(config.memberId(), which);
         final ThreadFactory threads = config.threading().factories().apply(which);

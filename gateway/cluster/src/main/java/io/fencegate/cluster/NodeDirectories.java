@@ -31,19 +31,18 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 /**
- * The directories of one node, held by an exclusive lock while it runs. The lock ends with the process, so a node that
- * was killed starts again at once: the liveness marks of its predecessor are removed.
- *
+ * A node's directories, locked exclusively while it runs. The lock ends with the process, and stale Aeron mark files
+ * are removed, so a node that was killed can restart at once.
  * <pre>
  *   directory/node.lock   the lock
  *            /archive/    the log and the snapshots
- *            /cluster/    votes, which recording is which, and whose directory this is
- *            /run/        liveness marks and error logs of the running process; the metadata copy and commit mark
+ *            /cluster/    the last vote, the recording log and the membership file
+ *            /run/        mark files and error logs of the running process; the metadata copy and commit mark
  *            /raft-aside/ the last archive/, cluster/ and run/ that were set aside
- *   aeronDirectory/       buffers of the media driver
+ *   aeronDirectory/       the media driver's buffers
  * </pre>
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class NodeDirectories implements AutoCloseable {
     private static final long DRIVER_TIMEOUT_MS = 10_000;
@@ -60,13 +59,11 @@ final class NodeDirectories implements AutoCloseable {
     }
 
     /**
-     * Takes the directories of a node.
+     * Creates, locks and verifies a node's directories.
      *
-     * @param config of the node
-     * @return the directories, locked
-     * @throws DirectoryInUseException if another process, or another node of this one, has them
-     * @throws IllegalArgumentException if they are another member's, or are not whole
-     * @throws UncheckedIOException if they can not be made
+     * @throws DirectoryInUseException if another process, or another node in this one, is using them
+     * @throws IllegalArgumentException if they belong to another member, or are incomplete or corrupt
+     * @throws UncheckedIOException if they cannot be created or read
      */
     static NodeDirectories take(final NodeConfig config) {
         final Path directory = config.storage().directory();
@@ -92,10 +89,10 @@ final class NodeDirectories implements AutoCloseable {
     }
 
     /**
-     * Founds a cluster whose nodes are all in this process and have no log yet.
+     * Bootstraps the membership of a cluster whose nodes are all in this process, if none of them has a log yet.
      *
      * @param all the directories of all its nodes
-     * @return whether all are of one cluster, so that none has to hear the others before it takes part
+     * @return whether all belong to one cluster, so that the nodes may vote without a status exchange
      */
     static boolean settle(final List<NodeDirectories> all) {
         if (all.stream().allMatch(one -> one.membership.state() == DirectoryState.EMPTY)) {
@@ -116,7 +113,7 @@ final class NodeDirectories implements AutoCloseable {
             lock(lockFile, directory);
             IoUtil.delete(aside.toFile(), false);
             Files.createDirectories(aside);
-            // The membership goes first: after a crash, what remains is never taken for a member's directory.
+            // The membership file moves first, so that what a crash leaves is never mistaken for a member's directory.
             for (final String name : List.of("cluster", "archive", "run")) {
                 if (Files.exists(directory.resolve(name))) {
                     Files.move(directory.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -148,7 +145,9 @@ final class NodeDirectories implements AutoCloseable {
         CloseHelper.close(lockFile);
     }
 
-    /** Records what the next start checks the files against. Only once the consensus module has created them. */
+    /**
+     * Records what the next start checks the files against. Call it only after the consensus module has created them.
+     */
     void recordProgress(final LogPositions log) {
         try {
             commitMark.update(Math.min(log.committed(), log.end()));
@@ -158,7 +157,10 @@ final class NodeDirectories implements AutoCloseable {
         }
     }
 
-    /** Copy and mark are under run/ because older nodes empty it at start: a rollback leaves no stale ones. */
+    /**
+     * The metadata copy and commit mark are in run/ because older releases empty it, so a rollback leaves no stale
+     * ones.
+     */
     private void verify(final boolean isSynced) throws IOException {
         final Path run = Files.createDirectories(run().toPath());
         final boolean isMember = membership.state() == DirectoryState.MEMBER;
@@ -175,7 +177,7 @@ final class NodeDirectories implements AutoCloseable {
         commitMark = new CommitMark(run, isSynced);
     }
 
-    /** Whose directory it is, and what it is worth. */
+    /** Reads or creates the membership file and checks it against this node. Discards an unfinished log copy. */
     private Membership claim(final String role, final int memberId, final int members) {
         final Membership found = Membership.read(cluster().toPath());
         final boolean hasLog = new File(cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).length() > 0;

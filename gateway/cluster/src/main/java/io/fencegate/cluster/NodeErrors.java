@@ -11,13 +11,13 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Errors of a node's parts that it survives: each is counted, and the first of its kind is told, since one that comes back
- * every second would hide everything else. Aeron's warnings are part of its life, and neither.
+ * Counts the non-fatal errors of a node's components. Only the first of each kind is reported, because one that recurs
+ * every second would hide the others. Aeron's warnings are routine, and are neither counted nor reported.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class NodeErrors implements ErrorHandler {
-    /** More kinds than a node that can be mended has. */
+    /** Bounds the memory for distinct errors. Further kinds are only counted. */
     private static final int KINDS_MAX = 100;
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
@@ -27,7 +27,7 @@ final class NodeErrors implements ErrorHandler {
     private final Function<Throwable, String> describer;
     private final Consumer<String> listener;
 
-    /** Tells the listener one line for people, on the thread that met the error. */
+    /** The listener receives one-line messages, on the thread where the error occurred. */
     NodeErrors(final Function<Throwable, String> describer, final Consumer<String> listener) {
         this.describer = describer;
         this.listener = listener;
@@ -47,7 +47,7 @@ final class NodeErrors implements ErrorHandler {
         }
     }
 
-    /** Since the start. */
+    /** Returns the number of errors since the node started. */
     long count() {
         return count.get();
     }

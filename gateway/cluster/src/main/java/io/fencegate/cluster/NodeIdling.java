@@ -11,9 +11,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Gives the four parts of a node their idle strategies. Each method returns the context that it was given. */
+/**
+ * Sets the idle strategies of a node's driver, archive, consensus module and service. Each method that takes a context
+ * returns it.
+ */
 interface NodeIdling extends AutoCloseable {
-    /** The idling that the configuration asks for, with every strategy passed through the decorator. */
+    /** Returns the configured policy's implementation, which passes every strategy through the decorator. */
     static NodeIdling of(final NodeConfig config) {
         final UnaryOperator<IdleStrategy> decorator = config.threading().idleDecorator();
         final IdlePolicy mode = config.threading().idlePolicy();
@@ -30,7 +33,7 @@ interface NodeIdling extends AutoCloseable {
 
     ClusteredServiceContainer.Context service(ClusteredServiceContainer.Context context);
 
-    /** Asks the service how its thread sleeps and sends. Call it before consensus starts. */
+    /** Reads how the service's thread sleeps and sends. Call it before the consensus module starts. */
     default void adaptTo(final HostedService service) {}
 
     /** Wakes the consensus thread. Any thread may call it. */

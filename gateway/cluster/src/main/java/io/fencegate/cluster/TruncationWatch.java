@@ -12,9 +12,9 @@ import org.agrona.concurrent.AgentTerminationException;
 
 /**
  * Stops a node whose log is truncated below its commit position. Aeron can commit entries that a later leader lacks. It
- * does not tell the service when it removes them, so the service would skip the entries that take their place.
+ * does not notify the service when it removes them, so the service would skip the entries that replace them.
  *
- * <p>The consensus module's error handler, which is the only place where Aeron reports a truncation.
+ * <p>This is the consensus module's error handler, the only place where Aeron reports a truncation.
  */
 final class TruncationWatch implements ErrorHandler {
     private static final Pattern TRUNCATION = Pattern.compile("Truncating Cluster Log .* newPosition=(\\d+)");

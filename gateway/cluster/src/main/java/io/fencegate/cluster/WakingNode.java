@@ -19,23 +19,22 @@ import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * {@link IdlePolicy#WAKE}: each thread of a node sleeps until the one before it has work for it.
- *
+ * Implements {@link IdlePolicy#WAKE}: each thread of a node sleeps until the previous stage has work for it.
  * <pre>
  *   consensus   woken by the datagram; receives it and appends it to the log
  *   archive     records the entry
  *   consensus   commits it
- *   service     decides, and sends the response
+ *   service     applies it and sends the response
  * </pre>
  *
- * <p>The driver's own thread works during elections and snapshots, when the consensus module blocks on the driver. The archive
- * always runs on its own thread: Aeron requires that, and a slow disk then delays no heartbeat.
+ * <p>The driver's own thread works during elections and snapshots, when the consensus module blocks on the driver. The
+ * archive always runs on its own thread: Aeron requires that, and a slow disk then delays no heartbeat.
  */
 final class WakingNode implements NodeIdling {
 
     /**
-     * No client waits for a follower's service, so it applies shorter stretches of log when its sleep times out. This is
-     * well below the log's receiver window, which the service holds back.
+     * No client waits for a follower's service, so it is woken only for more than this many bytes, and applies fewer
+     * when its sleep times out. This is well below the log's receiver window, which the service holds back.
      */
     private static final long FOLLOWER_LAG_MAX = 16 * 1024;
 

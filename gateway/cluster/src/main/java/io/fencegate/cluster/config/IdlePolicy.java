@@ -32,7 +32,7 @@ public enum IdlePolicy {
         this.strategies = strategies;
     }
 
-    /** A strategy for each thread. @return the supplier of new ones */
+    /** Returns a supplier that creates a new strategy for each thread. */
     public Supplier<IdleStrategy> strategies() {
         return strategies;
     }

@@ -65,7 +65,7 @@ public record MaintenanceConfig(
         this(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs, NO_LOG_BUDGET);
     }
 
-    /** Between two messages to the other members, and two looks at log and snapshots. @return in milliseconds */
+    /** Returns the milliseconds between two status messages, and between two checks of the log and snapshots. */
     public long tickMs() {
         return silenceMs / TICKS_OF_SILENCE;
     }

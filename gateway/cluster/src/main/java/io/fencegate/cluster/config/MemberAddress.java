@@ -56,12 +56,12 @@ public record MemberAddress(
         return endpoints.toString();
     }
 
-    /** Where the members talk to each other. @return {@code host:port} of each, in the order of their ids */
+    /** Returns each member's consensus endpoint as {@code host:port}, ordered by member ID. */
     public static List<String> consensusEndpoints(final List<MemberAddress> members) {
         return members.stream().map(member -> member.at(member.consensusPort)).toList();
     }
 
-    /** The members as Aeron Cluster writes them. */
+    /** Formats the members for Aeron Cluster's {@code clusterMembers} setting. */
     public static String clusterMembers(final List<MemberAddress> members) {
         final StringJoiner clusterMembers = new StringJoiner("|");
         for (int i = 0; i < members.size(); i++) {
@@ -78,7 +78,7 @@ public record MemberAddress(
         return clusterMembers.toString();
     }
 
-    /** A port of this host. */
+    /** Returns {@code host:port} for a port of this host, with an IPv6 address in brackets. */
     public String at(final int port) {
         final boolean isBareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
         return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;

@@ -9,13 +9,14 @@ import io.aeron.logbuffer.FrameDescriptor;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What clients say to a cluster before it knows them. Aeron Cluster takes the lengths in there for what they are, and as much memory
- * as they tell: a message that is shorter than it says, or cut in parts, ends the node.
+ * Validates the Aeron Cluster messages that a client can send before it is authenticated. Aeron trusts their length
+ * fields and allocates that much memory, so a message that is fragmented, or shorter than it claims, would stop the
+ * node.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe; does not allocate.
  */
 final class IngressMessages {
-    /** Of the service's own commands, and of Aeron Cluster's. */
+    /** The ingress stream, which carries both the service's commands and Aeron Cluster's own messages. */
     static final int STREAM_ID = AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
 
     private static final int NEVER = -1;
@@ -27,20 +28,18 @@ final class IngressMessages {
     private final AdminRequestDecoder admin = new AdminRequestDecoder();
 
     /**
-     * Whether a message is as long as its parts say.
+     * Checks that a message contains all that its length fields claim.
      *
-     * @param buffer that holds the frame
-     * @param offset of the message
-     * @param length of the message in this frame
-     * @param flags of the frame
-     * @return true also for what is none of these messages
+     * @param length the length of the message's part in this frame
+     * @param flags the frame's flags
+     * @return true if it does, or if it is not a kind of message that is checked
      */
     boolean isSound(final UnsafeBuffer buffer, final int offset, final int length, final byte flags) {
         if ((flags & FrameDescriptor.BEGIN_FRAG_FLAG) == 0) {
             return true;
         }
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
-            // What comes next might make it one of these.
+            // A later fragment could complete the header of a checked message.
             return (flags & FrameDescriptor.END_FRAG_FLAG) != 0;
         }
         message.wrap(buffer, offset, length);
@@ -56,7 +55,7 @@ final class IngressMessages {
         }
     }
 
-    /** Where the last part ends, as the lengths before it tell; 0 for a message that has none, below that if one cannot be. */
+    /** Returns the end of the last variable-length field, 0 for an unchecked message, or -1 for a negative length. */
     private int end(final int templateId) {
         switch (templateId) {
             case SessionConnectRequestDecoder.TEMPLATE_ID:

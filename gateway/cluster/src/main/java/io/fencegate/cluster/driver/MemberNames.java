@@ -7,24 +7,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The only names that a node's media driver looks up: those of the members, and localhost. Clients say where they listen, before
- * anybody knows who they are: by an address, which costs nothing, else a name server that does not answer would hold up the node.
+ * Lets a node's media driver resolve only the members' names, localhost and literal addresses. Clients name their
+ * response endpoint before they are authenticated, and must use an address for it. Otherwise an unresponsive name
+ * server could stall the node.
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 public final class MemberNames extends DefaultNameResolver {
     private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
 
-    /** What Java takes for an address without asking anybody. */
+    /** Matches the literal addresses that Java parses without a DNS lookup. */
     private static final Pattern ADDRESS = Pattern.compile(BYTE + "(\\." + BYTE + "){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.%]*");
 
     private final Set<String> hosts;
 
-    /**
-     * The names of a cluster.
-     *
-     * @param hosts of its members, names or addresses
-     */
+    /** Creates a resolver for the members' host names or addresses. */
     public MemberNames(final Collection<String> hosts) {
         this.hosts = Set.copyOf(hosts);
     }

@@ -7,12 +7,6 @@ public interface MessageFilter {
     /** {@return the stream whose messages are filtered} */
     int streamId();
 
-    /**
-     * Inspects a received message, which may be a retransmission.
-     *
-     * @param buffer holds the message, whose bytes may be changed
-     * @param offset of the message
-     * @param length of the message
-     */
+    /** Inspects a received message, which may be a retransmission. The filter may change its bytes. */
     void onMessage(UnsafeBuffer buffer, int offset, int length);
 }

@@ -19,14 +19,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Receives for a media driver, and drops datagrams whose frames, or {@linkplain IngressMessages messages}, are not as long as they
- * say, or longer than their stream's terms, and streams whose terms no log should have. Aeron's driver takes the lengths for what
- * they are: a single false one leads its conductor out of the log, and no publication of any client goes on. What is dropped is
- * counted with the driver's invalid packets.
+ * A receive endpoint that validates datagrams before the media driver processes them. It drops frames and
+ * {@linkplain IngressMessages ingress messages} with false lengths, padding that overruns its term, and setup messages
+ * with invalid term parameters. Aeron's driver trusts these lengths: one false value takes its conductor outside the
+ * log buffer, which stalls the publications of all clients. Drops are added to the driver's counter of invalid packets.
  *
- * <p>Aeron still trusts its network: who forges whole sequences of sound frames that overlap can lead it astray.
+ * <p>Aeron still trusts its network: a forged sequence of valid but overlapping frames can mislead it.
  *
- * <p>The driver's receiving thread.
+ * <p>Runs on the driver's receiver thread.
  */
 public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {
     private static final int NEVER = -1;
@@ -46,10 +46,8 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
     }
 
     /**
-     * Lets a driver receive so, unless Aeron's own settings name other endpoints.
-     *
-     * @param context of the driver, which is not launched yet
-     * @return the context
+     * Installs this endpoint in the context of a driver that has not been launched, and returns the context. It has no
+     * effect if Aeron's system property names another endpoint supplier.
      */
     public static MediaDriver.Context with(final MediaDriver.Context context) {
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
@@ -58,10 +56,8 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
     }
 
     /**
-     * Adds a filter to the endpoints of a driver. It has no effect if Aeron's own settings name other endpoints.
-     *
-     * @param context of the driver, with its endpoints chosen
-     * @param filter of one stream
+     * Adds a filter to a driver's endpoints, which must already be installed in the context. It has no effect if
+     * Aeron's system property names another endpoint supplier.
      */
     public static void filter(final MediaDriver.Context context, final MessageFilter filter) {
         final ReceiveChannelEndpointSupplier endpoints = context.receiveChannelEndpointSupplier();
@@ -101,7 +97,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
                 ? termLengths.of(header.streamId(), header.sessionId())
                 : LogBufferDescriptor.TERM_MAX_LENGTH;
         if (termLength == TermLengths.UNKNOWN) {
-            // All of it is sent again, once the sender has said how long its terms are.
+            // The datagram is retransmitted once a setup message has supplied the term length.
             sendSetupElicitingStatusMessage(transportIndex, source, header.sessionId(), header.streamId());
             return 0;
         }
@@ -115,7 +111,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
         return super.onDataPacket(header, buffer, length, source, transportIndex);
     }
 
-    /** The lengths of the frames have been checked. */
+    /** Passes each unfragmented message to the filter. The frame lengths have been validated. */
     private void applyFilter(final UnsafeBuffer buffer, final int length) {
         int offset = 0;
         while (length - offset > DataHeaderFlyweight.HEADER_LENGTH) {
@@ -132,10 +128,11 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
     }
 
     /**
-     * Where the frames of a datagram end, which fill it, each with its header: behind it if there is padding, of which only the header
-     * is sent, at the end. A heartbeat is a header that says it has no length.
+     * Validates a datagram's frames, which must fill it. Only the header of a padding frame is sent, as the last frame.
+     * A heartbeat is a header with a frame length of 0.
      *
-     * @return {@link #NEVER} if one lies
+     * @return the offset at which the frames end, which exceeds the datagram's length if there is padding; or
+     *     {@link #NEVER} if a frame is invalid
      */
     private int end(final UnsafeBuffer buffer, final int length) {
         if (length < DataHeaderFlyweight.HEADER_LENGTH) {
@@ -172,7 +169,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
     }
 
     private boolean isMessageSound(final UnsafeBuffer buffer, final int offset, final int frameLength) {
-        // The first frame says to whom they all go.
+        // The first frame's stream ID routes the whole datagram.
         final int streamId = buffer.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
         return streamId != IngressMessages.STREAM_ID
                 || ingress.isSound(

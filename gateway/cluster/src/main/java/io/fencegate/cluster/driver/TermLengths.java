@@ -10,27 +10,22 @@ import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * How long the terms of streams are, as their senders say at first. Whoever says it anew can make them shorter only: a driver keeps
- * the log that it has.
+ * Tracks each stream's term length, from its setup messages. A later setup message can only lower the value, because
+ * the driver keeps the log buffer that it already has.
  *
- * <p>One thread; does not allocate once as many streams have been there as it keeps.
+ * <p>Not thread-safe. It stops allocating once its table has reached the maximum size.
  */
 final class TermLengths {
     static final int UNKNOWN = 0;
 
-    /** A log has three terms, and any stranger has a driver make one. */
+    /** A log buffer has three terms, and any unauthenticated sender can make the driver allocate one. */
     private static final int LENGTH_MAX = 16 << 20;
 
     private static final int STREAMS_MAX = 1 << 14;
 
     private final Long2LongHashMap lengths = new Long2LongHashMap(UNKNOWN);
 
-    /**
-     * Learns of a stream.
-     *
-     * @param setup of its sender
-     * @return false if no driver should have such a log
-     */
+    /** Validates a setup message and records its term length. Returns false if it is invalid. */
     boolean learn(final SetupFlyweight setup) {
         final int length = setup.termLength();
         final int mtu = setup.mtuLength();
@@ -48,7 +43,7 @@ final class TermLengths {
         final long key = Hashing.compoundKey(setup.streamId(), setup.sessionId());
         final long known = lengths.get(key);
         if (known == UNKNOWN && lengths.size() == STREAMS_MAX) {
-            // Those that are still there are asked again.
+            // Active streams are asked for a new setup message when their length is next needed.
             lengths.clear();
         }
         if (known == UNKNOWN || length < known) {
@@ -57,7 +52,7 @@ final class TermLengths {
         return true;
     }
 
-    /** The length of a stream's terms, in bytes. @return {@link #UNKNOWN} if its sender has not said it, or too long ago */
+    /** Returns a stream's term length in bytes, or {@link #UNKNOWN} if it was never recorded or has been evicted. */
     int of(final int streamId, final int sessionId) {
         return (int) lengths.get(Hashing.compoundKey(streamId, sessionId));
     }

@@ -12,24 +12,26 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Sets a server's media driver up to sleep until it has work, as a {@link LocalDriver}. Any thread. */
+/** Configures a server's media driver as a {@link LocalDriver}, which sleeps until it has work. Thread-safe. */
 public final class WakingDriver {
-    /** Only IPC clients wake a separate conductor. Other bursts wait for it to move a publication's limit. */
+    /** Only IPC clients wake a separate conductor. Other senders wait this long at most for it to raise their limit. */
     private static final long CONDUCTOR_SLEEP_MAX_MS = 4;
 
     private WakingDriver() {}
 
-    /** Whether arriving datagrams can wake a driver. @return false if Aeron's settings name other receive endpoints */
+    /**
+     * Returns whether datagrams can wake a driver: false if Aeron's system property names another endpoint supplier.
+     */
     public static boolean isSupported() {
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null;
     }
 
     /**
-     * Replaces the receive endpoints, and the idle strategy of the thread that sends and receives. Other threads are made to
-     * sleep unless Aeron's settings give them a strategy.
+     * Replaces the receive endpoints, and the idle strategy of the thread that sends and receives. The other threads
+     * also sleep, unless Aeron's system properties give them a strategy.
      *
-     * @param context in the mode SHARED or SHARED_NETWORK, with its thread factories set
-     * @param driver for the context's directory
+     * @param context a context in threading mode SHARED or SHARED_NETWORK, with its thread factories set
+     * @param driver the local driver for the context's directory
      * @return the context
      */
     public static MediaDriver.Context configure(final MediaDriver.Context context, final LocalDriver driver) {

@@ -68,7 +68,7 @@ final class WakingReceiveEndpoint extends SoundReceiveEndpoint {
             final int transportIndex) {
         super.onSetupMessage(header, buffer, length, source, transportIndex);
         if (header.streamId() == GatewayStreams.REQUESTS_ID) {
-            // Every session begins with a setup message, so this also finds a gateway that was restarted.
+            // Every session starts with a setup message, so this also reconnects to a restarted gateway.
             driver.gateway().connect();
         }
     }

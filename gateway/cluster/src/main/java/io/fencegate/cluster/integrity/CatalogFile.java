@@ -15,7 +15,7 @@ import org.agrona.BitUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads the archive's catalog and verifies its checksums, which Aeron writes but does not check at start. One thread. */
+/** Reads the archive's catalog and verifies its checksums, which Aeron writes but does not check at start-up. */
 final class CatalogFile {
     static final String NAME = "archive.catalog";
 
@@ -24,7 +24,7 @@ final class CatalogFile {
 
     private CatalogFile() {}
 
-    /** Returns the recordings that are not purged, by id. */
+    /** Returns the recordings that have not been purged, by ID. */
     static Map<Long, Recording> read(final Path file) throws IOException {
         final ByteBuffer bytes = StoredBytes.read(file);
         final CatalogHeaderDecoder header = new CatalogHeaderDecoder()

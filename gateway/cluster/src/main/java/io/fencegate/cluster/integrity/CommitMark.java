@@ -8,16 +8,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A position that the log is known to have reached. After a kill the catalog has no stop position, and a log that lost
- * its tail would look whole without this mark.
+ * A position that the log is known to have reached. After a kill the catalog has no stop position, so a log that lost
+ * its tail would look complete without this mark.
  *
- * <p>Format, little-endian: position (8 bytes), boot (4), CRC-32C. An unsynced log may lose its tail with the power, so
- * its mark holds a hash of the kernel's boot id and expires with it; a synced log's mark holds 0.
+ * <p>Format, little-endian: position (8 bytes), boot (4), CRC-32C. An unsynced log may lose its tail in a power
+ * failure, so its mark holds a hash of the kernel's boot ID and expires at a reboot. A synced log's mark holds 0.
  *
- * <p>One thread at a time.
+ * <p>Not thread-safe.
  */
 public final class CommitMark {
-    /** Name of the file. */
     public static final String FILE_NAME = "commit.mark";
 
     private static final int LENGTH = 16;
@@ -30,21 +29,16 @@ public final class CommitMark {
     /**
      * Prepares to write marks.
      *
-     * @param run directory of the file
+     * @param run the directory of the file
      * @param isSynced whether the log is synced before its position advances
-     * @throws IOException if the boot id cannot be read
+     * @throws IOException if the boot ID cannot be read
      */
     public CommitMark(final Path run, final boolean isSynced) throws IOException {
         file = run.resolve(FILE_NAME);
         boot = isSynced ? 0 : currentBoot();
     }
 
-    /**
-     * Writes the mark, without syncing it.
-     *
-     * @param committed position that is committed and recorded on this node
-     * @throws IOException if it cannot be written
-     */
+    /** Stores a position that is both committed and recorded on this node. Does not sync the file. */
     public void update(final long committed) throws IOException {
         if (committed > 0 && committed != position) {
             final ByteBuffer bytes = ByteBuffer.allocate(LENGTH)
@@ -56,13 +50,7 @@ public final class CommitMark {
         }
     }
 
-    /**
-     * Reads the mark.
-     *
-     * @param run directory of the file
-     * @return the position, or 0 if the mark is missing, damaged or expired
-     * @throws IOException if it cannot be read
-     */
+    /** Returns the position stored in a directory, or 0 if the mark is missing, damaged or expired. */
     public static long read(final Path run) throws IOException {
         final ByteBuffer bytes = StoredBytes.read(run.resolve(FILE_NAME), LENGTH);
         if (bytes.capacity() != LENGTH || !StoredBytes.endsWithCrc(bytes)) {
@@ -72,7 +60,7 @@ public final class CommitMark {
         return written == 0 || written == currentBoot() ? bytes.getLong(0) : 0;
     }
 
-    /** Never 0. Without a boot id, the mark expires with the process. */
+    /** Returns a non-zero hash of the boot ID. Without a boot ID, the mark expires with the process. */
     private static int currentBoot() throws IOException {
         return 1
                 | (Files.isReadable(BOOT_ID)

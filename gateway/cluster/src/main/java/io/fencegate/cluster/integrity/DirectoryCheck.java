@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Verifies a node's log, snapshots and metadata, each alone and against the others, before Aeron opens them. One thread. */
+/** Verifies a node's log, snapshots and metadata, individually and against each other, before Aeron opens them. */
 public final class DirectoryCheck {
     private final Path archive;
     private final Path index;
@@ -41,9 +41,9 @@ public final class DirectoryCheck {
     /**
      * Verifies a stopped node's files and then erases a torn last frame, if there is one.
      *
-     * @param archive directory of the catalog and the segments
-     * @param cluster directory of the vote and {@code recording.log}
-     * @param run directory of the {@link MetadataCopy} and the {@link CommitMark}
+     * @param archive the directory of the catalog and the segments
+     * @param cluster the directory of the vote and {@code recording.log}
+     * @param run the directory of the {@link MetadataCopy} and the {@link CommitMark}
      * @throws CorruptFileException for the first damaged file; nothing has been changed
      * @throws IOException if a file cannot be read
      */

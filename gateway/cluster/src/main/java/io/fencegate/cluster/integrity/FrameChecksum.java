@@ -10,20 +10,20 @@ import java.nio.ByteOrder;
  * header's first word (length, version, flags, type) into its unused reserved value. The CRC itself is unchanged, so
  * Aeron's tools and older nodes read the same files. Frames recorded by older nodes have a reserved value of 0.
  *
- * <p>The archive's thread; no allocation.
+ * <p>The checksums run on the archive thread and do not allocate.
  */
 public final class FrameChecksum {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
 
     private FrameChecksum() {}
 
-    /** For recording. @return a checksum that also fills in the reserved value, in the archive's private buffer */
+    /** Returns a checksum for recording, which also fills in the reserved value in the archive's private buffer. */
     public static Checksum recording() {
         final Checksum crc = Checksums.crc32c();
         final DataHeaderFlyweight header = new DataHeaderFlyweight();
         return (address, offset, length) -> {
             header.wrap(address + offset - HEADER, HEADER);
-            // Catalog entries pass through here too. Their header is as long, and has 0 in place of the type.
+            // Catalog entries pass through here too. Their header has the same length, and 0 in place of the type.
             if (header.headerType() == DataHeaderFlyweight.HDR_TYPE_DATA) {
                 header.reservedValue(firstWord(header));
             }
@@ -32,10 +32,9 @@ public final class FrameChecksum {
     }
 
     /**
-     * For replay.
+     * Returns a checksum for replay, which differs from the recorded one if the payload or header has changed.
      *
      * @param onDamage called before the archive aborts the replay of a damaged frame
-     * @return a checksum that differs from the recorded one if payload or header has changed
      */
     public static Checksum replay(final Runnable onDamage) {
         final Checksum crc = Checksums.crc32c();

@@ -13,7 +13,7 @@ import java.util.List;
 record IndexEntry(long recordingId, long term, long base, long position, long timestamp, int serviceId, int type) {
     static final int LENGTH = 64;
 
-    /** Decodes the whole entries, in file order. */
+    /** Decodes the complete entries, in file order. */
     static List<IndexEntry> decode(final ByteBuffer file) {
         final List<IndexEntry> entries = new ArrayList<>();
         for (int offset = 0; offset + LENGTH <= file.capacity(); offset += LENGTH) {

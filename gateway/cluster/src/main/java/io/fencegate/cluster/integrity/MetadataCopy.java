@@ -21,7 +21,6 @@ import java.util.List;
  * <p>One thread at a time.
  */
 public final class MetadataCopy {
-    /** Name of the file. */
     public static final String FILE_NAME = "metadata.copy";
 
     private static final int VOTE_LENGTH = 3 * Long.BYTES;
@@ -36,9 +35,8 @@ public final class MetadataCopy {
     /**
      * Loads the copy, if there is one.
      *
-     * @param cluster directory of the originals
-     * @param run directory of the copy
-     * @throws IOException if it cannot be read
+     * @param cluster the directory of the originals
+     * @param run the directory of the copy
      */
     public MetadataCopy(final Path cluster, final Path run) throws IOException {
         this.cluster = cluster;
@@ -55,9 +53,8 @@ public final class MetadataCopy {
     /**
      * Replaces the copy if the originals have changed.
      *
-     * @param logEnd position at which the log ends
-     * @throws CorruptFileException if they changed in a way that Aeron does not change them; the copy is kept
-     * @throws IOException if a file cannot be read or written
+     * @param logEnd the position at which the log ends
+     * @throws CorruptFileException if Aeron cannot have made the change; the old copy is kept
      */
     public void update(final long logEnd) throws IOException {
         final Vote found = Vote.read(cluster);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /**
  * A catalog entry: the log, or one part of a snapshot. Immutable.
  *
- * @param stop position, or -1 if the node was killed while recording
+ * @param stop the stop position, or -1 if the node was killed while recording
  * @param isStopVerified whether the entry's checksum covers a stop position
  */
 record Recording(

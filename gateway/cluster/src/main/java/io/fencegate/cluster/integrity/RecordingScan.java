@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 
-/** Verifies the header and payload of every frame of one recording, and finds its end. One thread. */
+/** Verifies the header and payload of every frame of one recording, and finds its end. Not thread-safe. */
 final class RecordingScan {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int ALIGNMENT = FrameDescriptor.FRAME_ALIGNMENT;
@@ -31,7 +31,7 @@ final class RecordingScan {
         position = recording.start();
     }
 
-    /** Returns the position after the last whole frame. Changes no file. */
+    /** Returns the position after the last complete frame. Changes no file. */
     long verify() throws IOException {
         boolean hasMore = true;
         while (hasMore && !isAtStop()) {
@@ -138,7 +138,10 @@ final class RecordingScan {
                 && ((flags & DataHeaderFlyweight.END_FLAG) != 0 || header.frameLength() == recording.mtu());
     }
 
-    /** Torn: only zeros follow a sector boundary in the frame, and no wrong length or flipped bit explains the CRC. */
+    /**
+     * A frame is torn if only zeros follow a sector boundary in it, and no wrong length or flipped bit explains its
+     * CRC.
+     */
     private boolean isTorn(final ByteBuffer bytes, final int offset, final int length) {
         final int boundary = (offset + length - 1) / SECTOR * SECTOR;
         if (length > recording.mtu() || boundary <= offset || !StoredBytes.isZero(bytes, boundary, bytes.capacity())) {

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/** Reads and checks ranges of stored bytes. Any thread. */
+/** Reads files and checks ranges of their bytes. */
 final class StoredBytes {
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
 
     private StoredBytes() {}
 
-    /** The start of a file, little-endian; empty if the file is missing. */
+    /** Reads the start of a file into a little-endian buffer, which is empty if the file is missing. */
     static ByteBuffer read(final Path file, final int lengthMax) throws IOException {
         if (!Files.exists(file)) {
             return ByteBuffer.allocate(0);

@@ -13,23 +13,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Lets clients in, or not: those that log in by showing that they know their secret (SCRAM), all where there are no
- * credentials, and none while as many sessions are open as may. A client that introduced itself is told why it is not let
- * in; any other is just refused.
- *
+ * Authenticates sessions with SCRAM, or admits every client if there are no credentials. No client is admitted while
+ * the session limit is reached. A client that sent a login hello gets the reason for a refusal; any other is just
+ * rejected.
  * <pre>
- *   hello ──> challenge (salt, nonce) ──> proof ──> signature, if requested ──> (any) ──> open, with the principal in the log
- *         ──> refusal                ──> (any)  ──> rejected
- *         ──> open, where nobody needs to log in
+ *   hello ──> challenge (salt, nonce) ──> proof ──> signature, if requested ──> any response ──> open
+ *         ──> refusal ──> any response ──> rejected
+ *         ──> open, if no login is required
  * </pre>
  *
- * <p>The slow step of a login is the client's. Here a whole attempt costs a few hashes of short messages, and what is
- * remembered of attempts under way is bounded: the oldest is forgotten, and its client begins anew.
+ * <p>The principal of an open session is recorded in the log. The slow key derivation runs on the client, so an attempt
+ * costs the server only a few hashes of short messages. The number of pending attempts is bounded: the oldest is
+ * evicted, and its client must start again.
  *
- * <p>Called by the consensus module's thread, on the leader.
+ * <p>Runs on the leader's consensus thread.
  */
 public final class LoginAuthenticator implements Authenticator {
-    /** How long a challenged client may take, in milliseconds. */
+    /** How long a client may take to respond to a challenge. */
     static final long CHALLENGE_TIMEOUT_MS = 5_000;
 
     private static final byte[] NO_PROOF = new byte[0];
@@ -43,11 +43,10 @@ public final class LoginAuthenticator implements Authenticator {
     private final Map<Long, Attempt> attempts;
 
     /**
-     * Builds an authenticator.
+     * Creates an authenticator.
      *
      * @param place the service that a proof is bound to
-     * @param admission whom to let in, and how many
-     * @param counters of the node
+     * @param admission the credentials and the session limit
      */
     public LoginAuthenticator(final LoginPlace place, final LoginConfig admission, final LoginCounters counters) {
         this.place = place;
@@ -108,7 +107,7 @@ public final class LoginAuthenticator implements Authenticator {
             counters.onLoginRefused();
             reject(session);
         } else if (attempt.isAnswered && attempt.challenge.refusal() != null) {
-            reject(session); // Counted when it was told so.
+            reject(session); // Counted when the refusal was sent.
         } else if (attempt.isAnswered && attempt.isSigned) {
             authenticate(session, attempt.hello.principal(), nowMs);
         } else if (attempt.isAnswered && attempt.check.accepts(attempt.proof)) {
@@ -130,12 +129,14 @@ public final class LoginAuthenticator implements Authenticator {
         }
     }
 
-    /** A member that copies the log is no client: it comes through the port between the nodes, and gets no session. */
+    /**
+     * A member that copies the log connects through the consensus port, has a negative ID and gets no client session.
+     */
     private static boolean isMember(final long sessionId) {
         return sessionId < 0;
     }
 
-    /** A client that does not introduce itself: no client of ours. */
+    /** Handles a client that sent no login hello, and so is not a Fencegate client. */
     private void onStranger(final SessionProxy session, final long nowMs) {
         if (!admission.isAnonymous()) {
             counters.onLoginRefused();
@@ -148,7 +149,7 @@ public final class LoginAuthenticator implements Authenticator {
         }
     }
 
-    /** Returns false if the client does not take it now: it is tried again. */
+    /** Returns false if the challenge could not be sent. Aeron then calls the authenticator again. */
     private static boolean challenge(
             final SessionProxy session, final Attempt attempt, final LoginChallenge challenge, final long nowMs) {
         if (!session.challenge(challenge.encode())) {
@@ -173,7 +174,7 @@ public final class LoginAuthenticator implements Authenticator {
         session.reject();
     }
 
-    /** A client on its way in. */
+    /** The state of a login in progress. */
     private static final class Attempt {
         private final LoginHello hello;
         private LoginCheck check;
@@ -188,7 +189,7 @@ public final class LoginAuthenticator implements Authenticator {
         }
     }
 
-    /** Forgets the oldest attempt above a number. */
+    /** A map that evicts its oldest attempt when it is full. */
     private static final class Bounded extends LinkedHashMap<Long, Attempt> {
         private static final long serialVersionUID = 1L;
 

@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Whether another session may open: those that are open by the log, and those let in that are not in the log yet, are
- * fewer than may be. One that never comes into the log, because the leader lost its place, counts for a few seconds.
+ * Enforces the session limit. It counts the sessions that are open in the log, plus those that were admitted but are
+ * not yet in it. An admitted session that never reaches the log, because the leader changed, counts for 2 s.
  *
- * <p>Called by the consensus module's thread.
+ * <p>Runs on the consensus thread.
  */
 public final class SessionLimit {
-    /** Sessions above the limit that the cluster itself lets connect, to be told that there is no room. */
+    /** The connections that Aeron Cluster allows above the session limit, so that they can be sent a refusal. */
     public static final int CONNECTING_MAX = 64;
 
     private static final long LET_IN_MAX_MS = 2_000;

@@ -4,36 +4,30 @@ import io.fencegate.core.access.Principal;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the log says, where a session opens, of who is there: the principal that logged in, and whom the configuration of
- * the leader names as the first operator. So every node knows the same, whatever its own configuration says.
- *
+ * The identity that the log records when a session opens: the principal that logged in, and the first operator in the
+ * leader's configuration. Every node thus applies the same values, whatever its own configuration.
  * <pre>
- *   encodedPrincipal of the session:  name            nobody is named as operator
- *                                     name LF name    somebody is
- *                                     nothing         it did not log in
+ *   the session's encodedPrincipal:  name            no operator is configured
+ *                                    name LF name    the second name is the operator
+ *                                    empty           the client did not log in
  * </pre>
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param principal that logged in, or anonymous
- * @param operator whom the configuration names, or anonymous
+ * @param principal the principal that logged in, or anonymous
+ * @param operator the configured operator, or anonymous
  */
 public record SessionPrincipal(Principal principal, Principal operator) {
     private static final String SEPARATOR = "\n";
     private static final SessionPrincipal NOBODY = new SessionPrincipal(Principal.ANONYMOUS, Principal.ANONYMOUS);
 
-    /** As bytes. @return for the log */
+    /** Returns the session's {@code encodedPrincipal}. */
     public byte[] encode() {
         final String text = operator.isNamed() ? principal.name() + SEPARATOR + operator.name() : principal.name();
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /**
-     * Reads what the log says.
-     *
-     * @param bytes any, or null
-     * @return who is there; nobody in particular, where the bytes name nobody
-     */
+    /** Decodes a session's {@code encodedPrincipal}. Null, empty or invalid bytes give an anonymous principal. */
     public static SessionPrincipal decode(final byte[] bytes) {
         if (bytes == null || bytes.length == 0) {
             return NOBODY;

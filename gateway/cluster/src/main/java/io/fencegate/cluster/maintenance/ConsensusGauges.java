@@ -8,10 +8,10 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * What the consensus module of this node tells of itself in its counters, read through the mapping of the maintenance agent's own
- * client, so that a module that ends takes no memory away from under the reader.
+ * Reads the counters of this node's consensus module. It uses the mapping of the maintenance agent's own Aeron client,
+ * so a module that terminates cannot unmap memory that is being read.
  *
- * <p>The maintenance thread.
+ * <p>Runs on the maintenance thread.
  */
 final class ConsensusGauges {
     private final CountersReader counters;
@@ -31,7 +31,7 @@ final class ConsensusGauges {
                 counters.valuesBuffer(), module.controlToggleCounter().id());
     }
 
-    /** Whether the node leads or follows, in no election. */
+    /** Returns whether the node is a leader or follower, and not in an election. */
     boolean isJoined() {
         final long state = counters.getCounterValue(stateId);
         return counters.getCounterValue(electionId) == ElectionState.CLOSED.code()
@@ -42,17 +42,17 @@ final class ConsensusGauges {
         return counters.getCounterValue(roleId) == Cluster.Role.LEADER.code();
     }
 
-    /** What this node knows to be committed: a position in the log. */
+    /** Returns this node's commit position. */
     long committed() {
         return counters.getCounterValue(committedId);
     }
 
-    /** Asks for a snapshot on all nodes. @return false if the module is at something else */
+    /** Requests a snapshot on all nodes. Returns false if the module's control toggle is busy. */
     boolean trySnapshot() {
         return ToggleState.SNAPSHOT.toggle(toggle);
     }
 
-    /** Whether nothing that was asked for is under way. */
+    /** Returns whether the control toggle is neutral, which means that no request is in progress. */
     boolean isNeutral() {
         return toggle.get() == ToggleState.NEUTRAL.code();
     }

@@ -12,10 +12,9 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * What this node has of the log and of its snapshots, as its archive and its list of recordings tell; and what may go,
- * goes.
+ * Reads the extent of this node's log and snapshots from its archive and recording log, and purges them.
  *
- * <p>The maintenance thread.
+ * <p>Runs on the maintenance thread.
  */
 final class LocalLog implements AutoCloseable {
     private final File cluster;
@@ -32,7 +31,7 @@ final class LocalLog implements AutoCloseable {
         this.archive = archive;
     }
 
-    /** Reads what there is now. @param committed what the node knows to be committed */
+    /** Reads the current positions. The commit position is supplied by the caller. */
     LogPositions read(final long committed) {
         if (!new File(cluster, RecordingLog.RECORDING_LOG_FILE_NAME).exists()) {
             return LogPositions.NOTHING;
@@ -52,12 +51,12 @@ final class LocalLog implements AutoCloseable {
         return new LogPositions(log.start(), end, committed, snapshots.newest(), snapshots.second());
     }
 
-    /** The log's last term as of {@link #read}, or -1. */
+    /** Returns the log's last term as of {@link #read}, or -1. */
     long lastTermId() {
         return lastTermId;
     }
 
-    /** Highest term for which this node stood or voted, -1 for none. */
+    /** Returns the highest term in which this node was a candidate or voted, or -1. */
     long candidateTermId() {
         if (votes == null && new File(cluster, NodeStateFile.FILENAME).exists()) {
             try {
@@ -70,9 +69,9 @@ final class LocalLog implements AutoCloseable {
     }
 
     /**
-     * Purges whole files of the log below a position, and the recordings of snapshots that are older than the newest two.
+     * Purges whole log segments below a position, and the recordings of snapshots older than the newest two.
      *
-     * @return files and recordings that went
+     * @return the number of segments and recordings that were purged
      */
     long purge(final long below) {
         long gone = 0;
@@ -83,7 +82,7 @@ final class LocalLog implements AutoCloseable {
                 gone += archive.purgeSegments(log.id(), base);
             }
         }
-        // The oldest go first: behind one that is gone there is no other.
+        // Snapshots are purged oldest first, so the search can stop at the newest one that is already gone.
         final List<Long> outdated = snapshots.outdated();
         int first = outdated.size();
         while (first > 0 && outdated.get(first - 1) != purgedLast && find(outdated.get(first - 1)) != null) {
@@ -102,7 +101,7 @@ final class LocalLog implements AutoCloseable {
         CloseHelper.closeAll(votes, archive);
     }
 
-    /** What the archive knows of a recording, or null if it has none of this id. */
+    /** Returns a recording's descriptor, or null if the archive has none with this ID. */
     private Recording find(final long id) {
         found = null;
         archive.listRecording(
@@ -126,6 +125,6 @@ final class LocalLog implements AutoCloseable {
         return found;
     }
 
-    /** A recording of the archive. */
+    /** The fields of a recording's descriptor that purging needs. */
     private record Recording(long id, long start, int termLength, int segmentLength) {}
 }

@@ -5,20 +5,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Which node a maintenance agent looks after.
+ * The settings that a maintenance agent needs from its node.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param role the name of the service
- * @param memberId of the node
- * @param endpoints {@code host:port} for votes and heartbeats of each member, in the order of their ids
- * @param cluster directory of the node's votes, of its list of recordings, and of its membership
- * @param fileSyncLevel of the node's files
- * @param config by which it acts
+ * @param role the service's name in messages and counter labels
+ * @param endpoints each member's consensus endpoint as {@code host:port}, ordered by member ID
+ * @param cluster the directory of the node's vote, recording log and membership file
  */
 public record MaintainedNode(
         String role, int memberId, List<String> endpoints, Path cluster, int fileSyncLevel, MaintenanceConfig config) {
-    /** Freezes the list. */
+    /** Copies the list. */
     public MaintainedNode {
         endpoints = List.copyOf(endpoints);
     }

@@ -22,11 +22,11 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Looks after one node, beside the threads that serve: hears and tells the members what they have, lets the node take
- * part in elections when it may, copies the log for it if it has none, asks for snapshots, purges what nobody needs, and
- * tells whether the node is ready.
+ * Does a node's background work. It exchanges statuses with the other members, starts Raft once the node may vote, and
+ * first copies the log if the node has none. It then requests snapshots, purges the log and publishes the node's
+ * readiness.
  *
- * <p>Its own thread, but where said otherwise.
+ * <p>Runs on the maintenance thread, except where a method states otherwise.
  */
 public final class MaintenanceAgent implements Agent {
     private static final long LOOK_MS = 20;
@@ -56,15 +56,12 @@ public final class MaintenanceAgent implements Agent {
     private volatile NodeState readiness = NodeState.WAITING;
 
     /**
-     * Maintains a node whose driver and archive run.
+     * Creates the agent for a node whose driver and archive are running.
      *
-     * @param node of the node
-     * @param aeron client of its own, run by its invoker; closed with the agent
-     * @param archive session of that client; closed with the agent
-     * @param clock of the node
-     * @param service the hosted service
-     * @param parts of the node that are to be started
-     * @param errorHandler told of what failed and is tried again
+     * @param aeron a dedicated client that uses a conductor invoker; closed with the agent
+     * @param archive that client's archive session; closed with the agent
+     * @param parts starts the node's other components and receives the agent's events
+     * @param errorHandler receives the errors of operations that will be retried
      */
     public MaintenanceAgent(
             final MaintainedNode node,
@@ -95,22 +92,18 @@ public final class MaintenanceAgent implements Agent {
         counters = new MaintenanceCounters(aeron, node.role(), node.memberId());
     }
 
-    /**
-     * The node takes part already. Before the agent's thread starts.
-     *
-     * @param module context of the running consensus module
-     */
+    /** Records that the consensus module is running. Another thread may call this before the agent's thread starts. */
     public void onStarted(final ConsensusModule.Context module) {
         consensus = new ConsensusGauges(aeron.countersReader(), module);
         readiness = NodeState.JOINING;
     }
 
-    /** Whether the node serves. @return as of the last look; any thread may ask */
+    /** Returns the result of the latest readiness check. Any thread may call this. */
     public NodeState readiness() {
         return readiness;
     }
 
-    /** What the node has of the log. @return as of the last tick; any thread may ask */
+    /** Returns the positions of the log and snapshots at the latest tick. Any thread may call this. */
     public LogPositions log() {
         return extent;
     }
@@ -120,7 +113,7 @@ public final class MaintenanceAgent implements Agent {
         final long nowMs = clock.time();
         int work = aeron.conductorAgentInvoker().invoke();
         if (aeron.isClosed()) {
-            // As it does once its thread stood still for too long: the counters that are read below are mapped no more.
+            // The client closes itself after a long pause, which unmaps the counters that are read below.
             throw new AgentTerminationException("the maintenance agent's Aeron client is closed");
         }
         work += exchange.poll();
@@ -267,7 +260,7 @@ public final class MaintenanceAgent implements Agent {
         return 1;
     }
 
-    /** For terms in which the directory that was lost may have voted. */
+    /** Prevents votes up to this term, because the node may have cast them before it lost its directory. */
     private void forbidVotes(final long candidateTermId) {
         try (NodeStateFile votes = new NodeStateFile(node.cluster().toFile(), true, node.fileSyncLevel())) {
             votes.proposeMaxCandidateTermId(candidateTermId, extent.end(), clock.time());

@@ -6,36 +6,36 @@ import io.fencegate.cluster.membership.LogPositions;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What the maintenance agent of a node tells other processes, in the counters file of the node's media driver.
+ * Publishes the maintenance agent's counters to other processes, in the counters file of the node's media driver.
  *
- * <p>The maintenance thread.
+ * <p>Runs on the maintenance thread.
  */
 public final class MaintenanceCounters {
-    /** The code of the node's readiness; written by its maintenance agent, so that it is there when the service is not. */
+    /** The node's readiness code. The maintenance thread writes it, so it is available even when the service is not. */
     public static final int READINESS_TYPE_ID = 5214;
 
-    /** Position of the newest snapshot of this node, -1 if it has none. */
+    /** The log position of this node's newest snapshot, or -1 if it has none. */
     public static final int SNAPSHOT_POSITION_TYPE_ID = 5215;
 
-    /** Snapshots that this node asked for as a leader and did not get. */
+    /** Snapshots that this node requested as leader and that did not complete. */
     public static final int SNAPSHOTS_FAILED_TYPE_ID = 5216;
 
-    /** Where the log of this node starts: what is below has been purged. */
+    /** The position at which this node's log starts. Earlier entries have been purged. */
     public static final int LOG_START_TYPE_ID = 5217;
 
-    /** Members that this node hears, itself included. */
+    /** Members that are not silent, including this one. */
     public static final int MEMBERS_HEARD_TYPE_ID = 5218;
 
-    /** Errors of the node's parts since its start, without warnings; what they were, the node says. */
+    /** Errors in the node's components since it started, excluding warnings. Its listener receives the details. */
     public static final int ERRORS_TYPE_ID = 5219;
 
-    /** Messages on the members' stream that were of no member of this cluster. */
+    /** Status messages that did not come from another member of this cluster. */
     public static final int STRANGERS_HEARD_TYPE_ID = 5223;
 
-    /** Offset of the member's id in a key. */
+    /** The offset of the member ID in a key. */
     public static final int MEMBER_ID_OFFSET = 0;
 
-    /** Length of a key, in bytes. */
+    /** The length of a key in bytes. */
     public static final int KEY_LENGTH = 2 * Integer.BYTES;
 
     private final String role;

@@ -4,55 +4,36 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 
 /**
- * The parts of a node that its maintenance agent starts, and those who want to know.
+ * The maintenance agent's interface to its node: starts components and receives events. All messages are one line of
+ * text for the operator.
  *
  * <p>Called by the maintenance thread.
  */
 public interface NodeParts {
-    /**
-     * Starts consensus module and service: from now on the node votes.
-     *
-     * @return the running module's context
-     */
+    /** Starts the consensus module and the service, after which the node votes. Returns the module's context. */
     ConsensusModule.Context startConsensus();
 
-    /**
-     * Starts to copy the leader's newest snapshot, and its log from there on, into this node's directory.
-     *
-     * @return the running copy
-     */
+    /** Starts copying the leader's newest snapshot, and the log after it, into this node's directory. */
     ClusterBackup startCopy();
 
     /** {@return the progress of the node's service} */
     ServiceProgress progress();
 
-    /** What went wrong in the node's parts, without warnings. @return the count since its start */
+    /** Returns the number of errors in the node's components since it started, excluding warnings. */
     long errors();
 
-    /** Time went by: about a second, or less. */
+    /** Called on each maintenance tick, by default at least once a second. */
     void onTick();
 
-    /**
-     * The node can not go on.
-     *
-     * @param fact one line for people
-     */
+    /** Reports that the node must stop, because its directory or login settings conflict with the cluster's. */
     void onRefused(String fact);
 
-    /**
-     * The node cannot go on, because the other members have purged log that it lacks.
-     *
-     * @param fact a one-line message
-     */
+    /** Reports that the node must stop, because the other members have purged log that it lacks. */
     void onOutdated(String fact);
 
-    /** The maintenance agent ended: with the node, or by itself, which the node does not survive. */
+    /** Reports that the maintenance agent has terminated. Unless the node is closing, this is fatal. */
     void onEnded();
 
-    /**
-     * The node waits for others, or goes on.
-     *
-     * @param fact one line for people
-     */
+    /** Reports progress, such as what the node is waiting for. */
     void onProgress(String fact);
 }

@@ -3,13 +3,13 @@ package io.fencegate.cluster.maintenance;
 import io.fencegate.cluster.config.MaintenanceConfig;
 
 /**
- * Decides from what is seen of a node whether it is ready. Time is only summed up between two looks, each counted as at
- * most {@link #STEP_MAX_MS}, so that a process that stood still as a whole does not call its service stuck.
+ * Derives a node's readiness from samples of its progress. The interval between two samples counts as at most
+ * {@link #STEP_MAX_MS}, so a pause of the whole process is not mistaken for a stuck service. All times are from a
+ * monotonic clock.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class ReadinessTracker {
-    /** What a look adds to a time at most, in milliseconds. */
     static final long STEP_MAX_MS = 250;
 
     private final long lagLengthMax;
@@ -28,12 +28,7 @@ final class ReadinessTracker {
         stuckMs = config.stuckMs();
     }
 
-    /**
-     * A look at a node that takes part in no log yet, or is in an election.
-     *
-     * @param nowMs any clock that does not go back
-     * @return JOINING
-     */
+    /** Records a sample of a node that is in an election or is not yet bootstrapped, and returns {@code JOINING}. */
     NodeState onJoining(final long nowMs) {
         lastMs = nowMs;
         speechlessMs = 0;
@@ -43,13 +38,12 @@ final class ReadinessTracker {
     }
 
     /**
-     * A look at a node that leads or follows.
+     * Records a sample of a leader or follower.
      *
-     * @param nowMs any clock that does not go back
-     * @param committed position of the log, in bytes
-     * @param applied position of the service
-     * @param beats signs of life of the service so far
-     * @return READY, LAGGING or STUCK
+     * @param committed the commit position
+     * @param applied the position up to which the service has applied the log
+     * @param beats the service's number of duty cycles
+     * @return {@code READY}, {@code LAGGING} or {@code STUCK}
      */
     NodeState onJoined(final long nowMs, final long committed, final long applied, final long beats) {
         final long stepMs = Math.min(STEP_MAX_MS, Math.max(0, nowMs - lastMs));

@@ -5,9 +5,9 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The copy of another member's snapshot and log into this node's directory, while it runs on a thread of its own.
+ * Monitors the {@link ClusterBackup} that copies the leader's snapshot and log into this node's directory.
  *
- * <p>The maintenance thread.
+ * <p>The copy has its own thread; this class runs on the maintenance thread.
  */
 final class Seeding implements AutoCloseable {
     private final ClusterBackup copy;
@@ -22,7 +22,7 @@ final class Seeding implements AutoCloseable {
         positionId = copy.context().liveLogPositionCounter().id();
     }
 
-    /** Whether the snapshot is here, and the log up to a position. */
+    /** Returns whether the snapshot has been copied, and the log up to this position. */
     boolean has(final long logPosition) {
         return counters.getCounterValue(stateId) == ClusterBackup.State.BACKING_UP.code()
                 && counters.getCounterValue(positionId) >= logPosition;

@@ -2,7 +2,7 @@ package io.fencegate.cluster.maintenance;
 
 import io.fencegate.cluster.membership.StatusExchange;
 
-/** What the maintenance thread asks a hosted service and reports to it. No method may block for long. */
+/** The maintenance thread's queries and notifications for a hosted service. No method may block for long. */
 public interface ServiceHooks {
     /** {@return the highest feature level that this node supports, from 1} */
     default int featureLevel() {

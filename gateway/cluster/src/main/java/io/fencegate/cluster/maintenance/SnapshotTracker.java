@@ -1,16 +1,16 @@
 package io.fencegate.cluster.maintenance;
 
 /**
- * Decides when a leader asks for a snapshot, and notices one that it did not get: that one is counted, and asked for
- * again when as much log again has been committed. Time is an argument.
+ * Decides when the leader requests a snapshot, and detects a request that failed. A failure is counted, and the request
+ * is repeated after another snapshot interval of log. The caller passes in the time, from a monotonic clock.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class SnapshotTracker {
-    /** After which a snapshot that is under way counts as failed, in milliseconds. */
+    /** The time after which a snapshot in progress counts as failed. */
     static final long PATIENCE_MS = 60_000;
 
-    /** Between two tries to get the first snapshot for a member that has no log, in milliseconds. */
+    /** The delay before a failed first snapshot is requested again for a member that has no log. */
     static final long RETRY_MS = 10_000;
 
     private static final long NOT_ASKED = Long.MIN_VALUE;
@@ -26,7 +26,7 @@ final class SnapshotTracker {
         this.snapshotLength = snapshotLength;
     }
 
-    /** Who does not lead learns no outcome. */
+    /** Discards any pending request, because only a leader tracks the outcome. */
     void onFollowing() {
         askedPosition = NOT_ASKED;
         lastAskedPosition = 0;
@@ -34,12 +34,11 @@ final class SnapshotTracker {
     }
 
     /**
-     * Looks for the outcome of what was asked for.
+     * Checks the outcome of the pending request.
      *
-     * @param nowMs any clock that does not go back
-     * @param newest position of the newest snapshot, read after it was seen whether one is under way
-     * @param isUnderWay whether the consensus module is at a snapshot
-     * @return true if a snapshot that was asked for failed, once for each
+     * @param newest the position of the newest snapshot, which must be read after {@code isUnderWay}
+     * @param isUnderWay whether the consensus module is taking a snapshot
+     * @return true once for each failed request
      */
     boolean isFailed(final long nowMs, final long newest, final boolean isUnderWay) {
         if (askedPosition == NOT_ASKED) {
@@ -59,13 +58,11 @@ final class SnapshotTracker {
     }
 
     /**
-     * Whether to ask for a snapshot now.
+     * Returns whether a snapshot is due and no request is pending.
      *
-     * @param nowMs now
-     * @param committed position of the log
-     * @param newest position of the newest snapshot, below 0 for none
-     * @param isSeedWanted whether a member without a log waits for one
-     * @return true if it is due and none is asked for
+     * @param committed the commit position
+     * @param newest the position of the newest snapshot, or a negative value if there is none
+     * @param isSeedWanted whether a member without a log is waiting for a snapshot
      */
     boolean isDue(final long nowMs, final long committed, final long newest, final boolean isSeedWanted) {
         if (askedPosition != NOT_ASKED) {
@@ -77,19 +74,14 @@ final class SnapshotTracker {
         return committed - Math.max(newest, lastAskedPosition) >= snapshotLength;
     }
 
-    /**
-     * It was asked for.
-     *
-     * @param nowMs now
-     * @param committed position of the log at that time
-     */
+    /** Records a request, with the commit position at that time. */
     void onAsked(final long nowMs, final long committed) {
         askedPosition = committed;
         lastAskedPosition = committed;
         askedMs = nowMs;
     }
 
-    /** Snapshots that were asked for and did not come. */
+    /** Returns the number of requested snapshots that did not complete. */
     long failures() {
         return failures;
     }

@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The snapshots of a node. One counts if both its parts are there and valid: the consensus module's and the service's.
+ * A node's snapshots. One counts only if both its parts are valid: the consensus module's and the service's.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param newest position of the newest, or {@link LogPositions#NONE}
- * @param second position of the one before it, or {@link LogPositions#NONE}
- * @param outdated recordings of those that are older than both, the oldest first
+ * @param newest the position of the newest, or {@link LogPositions#NONE}
+ * @param second the position of the second-newest, or {@link LogPositions#NONE}
+ * @param outdated the recording IDs of those that are older than both, oldest first
  */
 record Snapshots(long newest, long second, List<Long> outdated) {
     private static final int SERVICE_ID = 0;
 
-    /** When a part was taken. */
+    /** The term and position that match the two parts of a snapshot. */
     private record Moment(long leadershipTermId, long logPosition) {
         private static Moment of(final RecordingLog.Entry entry) {
             return new Moment(entry.leadershipTermId, entry.logPosition);
@@ -29,7 +29,7 @@ record Snapshots(long newest, long second, List<Long> outdated) {
     }
 
     static Snapshots of(final List<RecordingLog.Entry> entries) {
-        // Nobody removes what the list tells: it grows with every snapshot.
+        // The recording log is never trimmed and grows with every snapshot, so the parts are matched through a set.
         final Set<Moment> ofService = entries.stream()
                 .filter(entry -> isPart(entry, SERVICE_ID) && entry.isValid)
                 .map(Moment::of)

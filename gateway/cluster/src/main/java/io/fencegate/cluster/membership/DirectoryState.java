@@ -1,16 +1,12 @@
 package io.fencegate.cluster.membership;
 
-/**
- * What a node's directory holds. The codes never change their meaning.
- *
- * <p>Immutable; any thread.
- */
+/** What a node's directory holds. The names are stored and the codes are sent, so neither may change. */
 public enum DirectoryState {
-    /** No log: the node is new, or its directory is gone. */
+    /** No log: the node is new, or has lost its directory. */
     EMPTY(1),
-    /** An unfinished copy of the cluster's log, which is worth nothing. */
+    /** An unfinished copy of the cluster's log, which is discarded at the next start. */
     SEEDING(2),
-    /** A log, or the right to begin one with the others. */
+    /** The directory belongs to a cluster. Its log may still be empty. */
     MEMBER(3);
 
     private final int code;
@@ -19,12 +15,12 @@ public enum DirectoryState {
         this.code = code;
     }
 
-    /** The number in messages. */
+    /** Returns the state's code in status messages. */
     int code() {
         return code;
     }
 
-    /** The state of a code, or null where none has it. */
+    /** Returns the state with this code, or null if there is none. */
     static DirectoryState ofCode(final int code) {
         for (final DirectoryState state : values()) {
             if (state.code == code) {

@@ -3,18 +3,17 @@ package io.fencegate.cluster.membership;
 import java.util.List;
 
 /**
- * What a member tells the others of itself, about once a second.
+ * The status that a member sends to the others about once a second.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param memberId of the member, from 0
- * @param state of its directory
- * @param incarnation random number of the directory: another one after it was wiped
- * @param heard incarnation of each member as far as this one has heard them, its own included; 0 for others
- * @param founders incarnation of each member when the cluster was founded; all 0 as long as the directory is empty
- * @param candidateTermId highest term in which it stood or voted, -1 for none
- * @param log what it has of the log
- * @param isLoginRequired whether it lets in only who logs in
+ * @param state the state of its directory
+ * @param incarnation the random ID of its directory, which changes when the directory is wiped
+ * @param heard each member's incarnation as known to this one, including its own; 0 where unknown
+ * @param founders each member's incarnation at bootstrap; all 0 while the directory is empty
+ * @param candidateTermId the highest term in which it was a candidate or voted, or -1
+ * @param log the positions of its log and snapshots
+ * @param isLoginRequired whether its clients must log in
  */
 public record MemberStatus(
         int memberId,
@@ -25,7 +24,7 @@ public record MemberStatus(
         long candidateTermId,
         LogPositions log,
         boolean isLoginRequired) {
-    /** Freezes the lists. */
+    /** Copies the lists. */
     public MemberStatus {
         heard = List.copyOf(heard);
         founders = List.copyOf(founders);

@@ -7,12 +7,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The message of a {@link MemberStatus}, little endian.
- *
+ * Encodes and decodes a {@link MemberStatus}, little-endian. The incarnations of members that do not exist are 0.
  * <pre>
  *   0        4          8         12         16            24                 32
  *  +--------+----------+---------+----------+-------------+------------------+
- *  | format | memberId | members | standing | incarnation | candidateTermId  |
+ *  | format | memberId | members |  state   | incarnation | candidateTermId  |
  *  +--------+----------+---------+----------+-------------+------------------+
  *   32      40    48          56               64
  *  +-------+-----+-----------+----------------+----------------+
@@ -20,14 +19,12 @@ import org.agrona.MutableDirectBuffer;
  *  +-------+-----+-----------+----------------+----------------+
  *   72                        112                         152              156
  *  +-------------------------+---------------------------+-----------------+
- *  | heard: 5 incarnations   | founders: 5 incarnations  | isLoginRequired |   of members that there are not: 0
+ *  | known incarnations (5)  | initial incarnations (5)  | isLoginRequired |
  *  +-------------------------+---------------------------+-----------------+
  * </pre>
- *
- * <p>Pure functions; any thread.
  */
 final class MemberStatusDescriptor {
-    /** Length of a message, in bytes. */
+    /** The length of a message in bytes. */
     static final int LENGTH = 156;
 
     private static final int FORMAT = 0x4647_0001;
@@ -67,10 +64,10 @@ final class MemberStatusDescriptor {
     }
 
     /**
-     * Reads a message that anybody may have sent.
+     * Decodes an untrusted message.
      *
-     * @param members of this cluster
-     * @return the status, or null if it is none of a member of a cluster of this size
+     * @param members the size of this cluster
+     * @return the status, or null if the message is not a valid status from a cluster of this size
      */
     static MemberStatus decode(final DirectBuffer buffer, final int offset, final int length, final int members) {
         if (length != LENGTH

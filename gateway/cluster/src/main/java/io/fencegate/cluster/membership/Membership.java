@@ -20,26 +20,23 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * Whose directory this is, and what its log is worth: one small file beside the log's votes, replaced as a whole and
- * synced.
+ * The contents of the membership file, which records the member and cluster that a directory belongs to. The file is in
+ * {@code cluster/}, and is replaced atomically and synced.
  *
- * <p>Immutable; one thread writes.
+ * <p>Immutable. Only one thread may write the file.
  *
- * @param memberId of the node that the directory belongs to
- * @param members of its cluster
- * @param state of the directory
- * @param incarnation random, never 0; another one after the directory was wiped
- * @param founders incarnation of each member when the cluster was founded; all 0 as long as the directory is not a
- *     member's, or if the cluster is older than this file
+ * @param members the size of the cluster
+ * @param incarnation the directory's random, non-zero ID, which changes when the directory is wiped
+ * @param founders each member's incarnation at bootstrap; all 0 while the directory is empty, or if the cluster
+ *     predates this file
  */
 public record Membership(int memberId, int members, DirectoryState state, long incarnation, List<Long> founders) {
-    /** Name of the file. */
     public static final String FILE_NAME = "membership";
 
     private static final String FORMAT = "1";
     private static final long CLUSTER_ID_MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 
-    /** Freezes the list. */
+    /** Validates the values and copies the list. */
     public Membership {
         founders = List.copyOf(founders);
         if (founders.size() != members || memberId < 0 || memberId >= members || incarnation == 0) {
@@ -48,29 +45,19 @@ public record Membership(int memberId, int members, DirectoryState state, long i
         }
     }
 
-    /**
-     * That of a new directory.
-     *
-     * @param memberId of the node
-     * @param members of its cluster
-     * @return a membership that stands for nothing yet
-     */
+    /** Returns the membership of an empty directory, with a new incarnation. */
     public static Membership fresh(final int memberId, final int members) {
         return new Membership(memberId, members, DirectoryState.EMPTY, newIncarnation(), nobody(members));
     }
 
-    /**
-     * The same with another state.
-     *
-     * @param other state
-     * @param otherFounders of the cluster
-     * @return a copy
-     */
+    /** Returns a copy with a different state and initial incarnations. */
     public Membership with(final DirectoryState other, final List<Long> otherFounders) {
         return new Membership(memberId, members, other, incarnation, otherFounders);
     }
 
-    /** {@return an ID derived from the founders: equal on all members, stable for the life of the cluster, never 0} */
+    /**
+     * {@return a non-zero ID derived from the initial incarnations, which is equal on all members and never changes}
+     */
     public long clusterId() {
         long id = 0;
         for (final long founder : founders) {
@@ -79,22 +66,16 @@ public record Membership(int memberId, int members, DirectoryState state, long i
         return id == 0 ? 1 : id;
     }
 
-    /**
-     * Founders of a cluster that is not founded.
-     *
-     * @param members of the cluster
-     * @return zeros
-     */
+    /** Returns the initial incarnations of a cluster that is not bootstrapped: a zero for each member. */
     public static List<Long> nobody(final int members) {
         return Collections.nCopies(members, 0L);
     }
 
     /**
-     * Reads the file.
+     * Reads the membership file in a directory.
      *
-     * @param folder in which it lies
      * @return the membership, or null if there is no such file
-     * @throws IllegalArgumentException if it is damaged, or of a version to come
+     * @throws CorruptFileException if it is damaged or has an unknown format
      * @throws UncheckedIOException if it cannot be read
      */
     public static Membership read(final Path folder) {
@@ -134,9 +115,8 @@ public record Membership(int memberId, int members, DirectoryState state, long i
     }
 
     /**
-     * Writes the file, so that it is on disk, whole, or not there.
+     * Atomically and durably replaces the membership file in a directory, which is created if it is missing.
      *
-     * @param folder in which it lies; made if missing
      * @throws UncheckedIOException if it cannot be written
      */
     public void write(final Path folder) {

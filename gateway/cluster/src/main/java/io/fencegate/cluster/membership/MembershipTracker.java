@@ -7,55 +7,55 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /**
- * What a member makes of the others' statuses: whether it may take part in elections, whether it has to copy a log first,
- * and what of the log nobody needs any more.
+ * Decides from the other members' statuses whether this member may vote, whether it must copy the log first, and how
+ * much of the log may be purged.
  *
- * <p>Who has no log must not vote: with another such member it could elect a leader that lacks what was committed. So
+ * <p>A member without a log must not vote: with another such member, it could elect a leader that lacks committed
+ * entries. The rules are therefore:
  * <ul>
- *   <li>members without a log found a cluster only if all of them say that they have none and have heard the same of all
- *       the others. The incarnations of all are the founders: the name of the cluster. A member that was wiped has
- *       another incarnation, and is not among them;
- *   <li>a member starts once a majority is of the same founders. No directory is of two;
- *   <li>any other member without a log copies the leader's, until it has as much of it as every other member had recorded
- *       after it heard of the loss, so that nothing that it once acknowledged is missing, and starts with a term not below
- *       those for which others have stood, so that it votes in no term twice.
+ * <li>Members without a log bootstrap a cluster only if all of them report an empty directory and the same list of
+ * incarnations. These initial incarnations identify the cluster. A wiped member has a new incarnation, which is not
+ * among them.
+ * <li>A member starts once a majority has the same initial incarnations. A directory belongs to only one cluster.
+ * <li>Any other member without a log copies the leader's. It copies as much as every other member had recorded after
+ * learning of the loss, so nothing that it once acknowledged is missing. It starts at a term no lower than any in which
+ * another member was a candidate, so it never votes twice in one term.
  * </ul>
  *
- * <p>Time is an argument. One thread.
+ * <p>The caller passes in the time, from a monotonic clock. Not thread-safe.
  */
 public final class MembershipTracker {
-    /** What to do. */
+    /** The next step of a member that has not started Raft. */
     public enum Step {
-        /** Wait for others. */
+        /** Wait for other members. */
         WAIT,
         /** Wait for a snapshot that can be copied. */
         AWAIT_SEED,
-        /** Become a founder. */
+        /** Join the bootstrap of a new cluster. */
         FOUND,
         /** Copy the log. */
         SEED,
         /** Take part in elections. */
         START,
-        /** Stop: this directory does not belong here, or the node lets in whom others do not. */
+        /** Stop: the directory belongs to another cluster, or this node requires no login but another does. */
         REFUSE,
         /** Stop: the others have purged log that this directory lacks. */
         OUTDATED
     }
 
     /**
-     * What to do, and why.
+     * A step and its reason.
      *
-     * @param step to do
-     * @param founders of the cluster, as far as the step needs them
-     * @param fact one line for people
+     * @param founders the cluster's initial incarnations, if the step needs them
+     * @param fact a one-line message for the operator, or an empty string
      */
     public record Decision(Step step, List<Long> founders, String fact) {}
 
     /**
-     * What a copy of the log has to reach.
+     * What a reseeding member must reach before it votes.
      *
-     * @param logEnd position, in bytes
-     * @param candidateTermId term below which it must not vote
+     * @param logEnd the log position to copy up to
+     * @param candidateTermId the highest term in which it must not vote
      */
     public record SeedGoal(long logEnd, long candidateTermId) {}
 
@@ -70,12 +70,11 @@ public final class MembershipTracker {
     private final long[] heardMs;
 
     /**
-     * Nothing heard yet.
+     * Creates a tracker that has received no status yet.
      *
      * @param role the prefix of the settings that messages name
-     * @param memberId of this member
-     * @param members of the cluster
-     * @param silenceMs after which a member counts as silent
+     * @param members the size of the cluster
+     * @param silenceMs the time without a status after which a member counts as silent
      * @param logBudget the bytes of log kept for a silent or lagging member; 0 for no limit
      */
     public MembershipTracker(
@@ -89,57 +88,30 @@ public final class MembershipTracker {
         heardMs = new long[members];
     }
 
-    /**
-     * Another member spoke.
-     *
-     * @param nowMs any clock that does not go back
-     * @param status that it told
-     */
+    /** Records a status from another member. */
     public void onStatus(final long nowMs, final MemberStatus status) {
         statuses[status.memberId()] = status;
         heardMs[status.memberId()] = nowMs;
     }
 
-    /**
-     * Whom this member has heard.
-     *
-     * @param incarnation of this member
-     * @return incarnation of each member, 0 for those never heard
-     */
+    /** Returns each member's last known incarnation, or 0 if there is none. The argument is this member's own. */
     public List<Long> heard(final long incarnation) {
         return IntStream.range(0, members)
                 .mapToObj(i -> i == memberId ? incarnation : statuses[i] == null ? 0L : statuses[i].incarnation())
                 .toList();
     }
 
-    /**
-     * Members that are not silent.
-     *
-     * @param nowMs now
-     * @return their number, this one included
-     */
+    /** Returns the number of members that are not silent, including this one. */
     public int hearing(final long nowMs) {
         return 1 + (int) others().filter(i -> isFresh(i, nowMs)).count();
     }
 
-    /**
-     * Whether every member speaks and has a log of the cluster.
-     *
-     * @param nowMs now
-     * @param founders of the cluster
-     * @return false as long as one is silent, without a log, or foreign
-     */
+    /** Returns false while any other member is silent, has no log or belongs to another cluster. */
     public boolean isComplete(final long nowMs, final List<Long> founders) {
         return others().allMatch(i -> isFresh(i, nowMs) && isOf(i, founders));
     }
 
-    /**
-     * What a member that has not started does next.
-     *
-     * @param nowMs now
-     * @param own what it tells the others
-     * @return the step
-     */
+    /** Returns the next step for this member, which has not started Raft. {@code own} is its status. */
     public Decision decide(final long nowMs, final MemberStatus own) {
         return own.state() == DirectoryState.MEMBER ? decideMember(nowMs, own) : decideEmpty(nowMs, own);
     }
@@ -174,34 +146,21 @@ public final class MembershipTracker {
         return purger != NO_MEMBER && canCopy(nowMs, own, purger) ? outdatedMessage(own, purger) : "";
     }
 
-    /**
-     * What others know to be committed.
-     *
-     * @param nowMs now
-     * @param founders of the cluster
-     * @return highest position that a member told, or {@link LogPositions#NONE}
-     */
+    /** Returns the highest commit position that an active peer has reported, or {@link LogPositions#NONE}. */
     public long committed(final long nowMs, final List<Long> founders) {
         return peers(nowMs, founders)
                 .mapToLong(i -> statuses[i].log().committed())
                 .reduce(LogPositions.NONE, Math::max);
     }
 
-    /**
-     * Whether a member waits for a snapshot to copy.
-     *
-     * @param nowMs now
-     * @return true if one speaks that has no log
-     */
+    /** Returns whether an active member has no log, and so needs a snapshot to copy. */
     public boolean isSeedWanted(final long nowMs) {
         return others().anyMatch(i -> isFresh(i, nowMs) && statuses[i].state() != DirectoryState.MEMBER);
     }
 
     /**
-     * What a copy has to reach before its member takes part.
-     *
-     * @param incarnation of this member
-     * @return the goal, or null as long as not every other member has told that it knows of this incarnation
+     * Returns what this member's log copy must reach, or null until every other member has reported that it knows this
+     * member's incarnation.
      */
     public SeedGoal seedGoal(final long incarnation) {
         if (!others().allMatch(i -> knows(i, incarnation))) {
@@ -215,10 +174,7 @@ public final class MembershipTracker {
     }
 
     /**
-     * Members that have not told that they know of this incarnation.
-     *
-     * @param incarnation of this member
-     * @return their ids, for people
+     * Returns the comma-separated IDs of the members that have not reported that they know this member's incarnation.
      */
     public String unaware(final long incarnation) {
         final StringJoiner ids = new StringJoiner(",");
@@ -227,11 +183,10 @@ public final class MembershipTracker {
     }
 
     /**
-     * Whether this member lets in whom others do not: as a leader it would open the cluster to everybody.
+     * Checks whether this member requires no login although another does. As leader it would then admit every client.
      *
-     * @param nowMs now
-     * @param own what it tells the others
-     * @return one line for people; empty if they agree, or it is the stricter one
+     * @param own this member's status
+     * @return a one-line message if so; otherwise an empty string
      */
     public String laxity(final long nowMs, final MemberStatus own) {
         final StringJoiner stricter = new StringJoiner(",");
@@ -247,13 +202,7 @@ public final class MembershipTracker {
                         + ".credentials.file on this node too";
     }
 
-    /**
-     * Whether a member is of another cluster.
-     *
-     * @param status that it told
-     * @param founders of this cluster
-     * @return true if its directory says so
-     */
+    /** Returns whether a status comes from a member of a cluster with other initial incarnations. */
     public static boolean isForeign(final MemberStatus status, final List<Long> founders) {
         return status.state() == DirectoryState.MEMBER && !status.founders().equals(founders);
     }
@@ -328,7 +277,7 @@ public final class MembershipTracker {
                 : "has an outdated directory that lacks log entries the other members have purged: " + positions;
     }
 
-    /** The other members of this cluster that are not silent. */
+    /** Returns the other members of this cluster that are not silent. */
     private IntStream peers(final long nowMs, final List<Long> founders) {
         return others().filter(i -> isFresh(i, nowMs) && isOf(i, founders));
     }
@@ -368,7 +317,7 @@ public final class MembershipTracker {
         return status.state() == DirectoryState.MEMBER && status.founders().get(memberId) == incarnation;
     }
 
-    /** The founders whom most of the others are of, but not these; null if nobody has a log. */
+    /** Returns the initial incarnations that most active members report, other than the excluded ones; null if none. */
     private List<Long> foundersOfMost(final long nowMs, final List<Long> butNot) {
         final Map<List<Long>, Integer> counts = new HashMap<>();
         others().filter(i -> isFresh(i, nowMs) && statuses[i].state() == DirectoryState.MEMBER)

@@ -14,16 +14,16 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells the other members this one's status, and hears theirs: a stream of its own on the endpoint of each for votes and
- * heartbeats. A message that is lost is made good by the next.
+ * Sends this member's status to the others and receives theirs, on a dedicated stream at each consensus endpoint. A
+ * lost message is superseded by the next.
  *
- * <p>The feature level that a member supports travels in the frame's reserved value, which the first release leaves at 0: that
- * release refuses a longer message.
+ * <p>The feature level that a member supports travels in the frame's reserved value, because the first release refuses
+ * a longer message. That release leaves the value at 0.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class StatusExchange implements AutoCloseable {
-    /** The stream, on each member's consensus endpoint. */
+    /** The ID of the status stream. */
     public static final int STREAM_ID = 5201;
 
     /** The feature level of a member that reports none. */
@@ -44,14 +44,13 @@ public final class StatusExchange implements AutoCloseable {
     private long refused;
 
     /**
-     * Begins to hear.
+     * Subscribes to the status stream.
      *
-     * @param aeron client of the caller's thread
-     * @param memberId of this member
-     * @param featureLevel the highest that this member supports
-     * @param endpoints {@code host:port} of each member, in the order of their ids
-     * @param listener told of each status of another member
-     * @param errorHandler told of endpoints that cannot be reached
+     * @param aeron a client owned by the caller's thread
+     * @param featureLevel the highest feature level that this member supports
+     * @param endpoints each member's consensus endpoint as {@code host:port}, ordered by member ID
+     * @param listener receives each status from another member
+     * @param errorHandler receives the errors of endpoints that cannot be resolved or reached
      */
     public StatusExchange(
             final Aeron aeron,
@@ -79,21 +78,12 @@ public final class StatusExchange implements AutoCloseable {
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoints.get(memberId), STREAM_ID);
     }
 
-    /**
-     * Hears what has come.
-     *
-     * @return messages
-     */
+    /** Receives pending messages, and returns their number. */
     public int poll() {
         return subscription.poll(onFragment, FRAGMENT_LIMIT);
     }
 
-    /**
-     * Tells every other member that can be reached.
-     *
-     * @param status of this member
-     * @return how many were told
-     */
+    /** Offers this member's status to every other member, and returns the number of offers that succeeded. */
     public int tell(final MemberStatus status) {
         MemberStatusDescriptor.encode(status, buffer);
         int told = 0;
@@ -111,12 +101,12 @@ public final class StatusExchange implements AutoCloseable {
         return told;
     }
 
-    /** Messages that were none of another member of this cluster. @return their count */
+    /** Returns the number of messages that were not a valid status from another member. */
     public long refused() {
         return refused;
     }
 
-    /** The highest feature level that all members supported when they were last heard. @return from 1 */
+    /** Returns the highest feature level that all members support according to their latest statuses, at least 1. */
     public int featureLevelOfAll() {
         return Math.max(
                 FEATURE_LEVEL_INITIAL, Arrays.stream(featureLevels).min().orElseThrow());
@@ -128,7 +118,7 @@ public final class StatusExchange implements AutoCloseable {
         CloseHelper.close(subscription);
     }
 
-    /** A host without an address today may have one tomorrow. */
+    /** Adds a member's publication if it is missing. A host name that does not resolve now may resolve later. */
     private boolean isAdded(final int member) {
         if (publications[member] == null) {
             try {
