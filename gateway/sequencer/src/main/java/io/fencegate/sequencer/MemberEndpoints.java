@@ -33,7 +33,7 @@ public record MemberEndpoints(
      * @throws IllegalArgumentException if the host is malformed, a port is outside 1 to 65535, or two ports are equal
      */
     public MemberEndpoints {
-        // Validates.
+        // The internal type validates the values.
         new MemberAddress(host, ingressPort, consensusPort, logPort, catchupPort, archivePort);
     }
 

@@ -165,7 +165,7 @@ public final class SequencerCluster implements AutoCloseable {
 
     private static HostedSequencer otherService(final SequencerConfig config, final ClusteredService service) {
         final SequencerCounters counters = new SequencerCounters();
-        // Another service has no charter to wait for.
+        // Only the lease service has a bootstrap step.
         counters.onFounded();
         return new HostedSequencer(config, service, counters);
     }
@@ -216,7 +216,7 @@ public final class SequencerCluster implements AutoCloseable {
         }
     }
 
-    /** In memory where the machine has such a directory, and always the same for the same cluster. */
+    /** Returns a path that depends only on the data directory, in {@code /dev/shm} if that is writable. */
     private static Path aeronDirectory(final Path directory) {
         final byte[] path = directory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
         final CRC32C crc = new CRC32C();

@@ -232,7 +232,7 @@ public record SequencerConfig(
         return storage.aeronDirectory();
     }
 
-    /** What every node must be configured with alike. */
+    /** Returns the settings that must be identical on every node. */
     Charter charter() {
         return new Charter(members.size(), timings.tickMs(), leases.limits());
     }

@@ -49,7 +49,7 @@ public final class SequencerNode implements AutoCloseable {
                 .get(0);
     }
 
-    /** Starts a node that hosts another service. */
+    /** Starts a node that hosts the given service instead of the lease service. */
     static SequencerNode launch(
             final SequencerConfig config,
             final ClusteredService service,

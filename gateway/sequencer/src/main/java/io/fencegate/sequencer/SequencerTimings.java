@@ -46,7 +46,7 @@ public record SequencerTimings(
      * @throws IllegalArgumentException if a value is out of range
      */
     public SequencerTimings {
-        // Validates.
+        // The internal type validates the values.
         new ClusterTimings(
                 heartbeatIntervalMs, heartbeatTimeoutMs, electionTimeoutMs, startupCanvassMs, sessionTimeoutMs);
         Ranges.check(

@@ -9,14 +9,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What decides answers beside the log, and with what this begins: every node is configured with it, and those of one cluster must have the same.
- * Where nodes listen is no part of it, because a node may move to another address.
+ * The bootstrap configuration: the settings that affect responses but do not come from the log. They must be identical
+ * on every node. Addresses are not included, because a node may move.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param members of the cluster: 1, 3 or 5
- * @param tickMs of log time between two looks for what is over
- * @param limits with which the lease table begins; from then on they change by commands of the log
+ * @param members the number of members: 1, 3 or 5
+ * @param tickMs the log time between two checks for expired leases and waits
+ * @param limits the lease table's initial limits; later changes are commands in the log
  */
 public record Charter(int members, long tickMs, LeaseLimits limits) {
     /** Part of every digest in existing logs, so it never changes: new rules come with a {@link FeatureLevel}. */
@@ -27,11 +27,7 @@ public record Charter(int members, long tickMs, LeaseLimits limits) {
 
     private static final String ALGORITHM = "SHA-256";
 
-    /**
-     * Names all values by a number: the same for equal charters, and another for (almost) every other.
-     *
-     * @return 62 bits
-     */
+    /** Returns the first 62 bits of the SHA-256 hash of {@link #toString()}. */
     public long digest() {
         try {
             final byte[] text = toString().getBytes(StandardCharsets.US_ASCII);
@@ -43,7 +39,7 @@ public record Charter(int members, long tickMs, LeaseLimits limits) {
         }
     }
 
-    /** All values, for people, and for the digest: a change of this text is another charter. @return one line */
+    /** Returns all values in one line. This text is the digest's input, so its format must never change. */
     @Override
     public String toString() {
         return "members=" + members + " tickMs=" + tickMs + " leases=" + limits.leases() + " waitersPerResource="

@@ -6,16 +6,16 @@ import io.fencegate.sequencer.counters.SequencerCounters;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Which rules and commands the cluster applies. The level only rises, by an entry in the log, so all members switch at the same
- * position, and a replay applies each entry by the rules that held when it was written.
+ * Selects the rules and commands that the cluster applies. The level only rises, by an entry in the log. All members
+ * therefore switch at the same position, and a replay applies each entry under the rules in effect when it was written.
  *
- * <p>The entry is a timer whose id carries the level. A node schedules it once it has heard that every member supports that
- * level; only the leader's timers reach the log, and clients cannot forge one.
+ * <p>The entry is a timer whose ID carries the level. A node schedules it once every member has reported support for
+ * that level. Only the leader's timers reach the log, and clients cannot forge one.
  *
- * <p>The service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class FeatureLevel {
-    /** The rules of the first release, with which every log begins. */
+    /** The rules of the first release. Every log starts at this level. */
     public static final int INITIAL = 1;
 
     /** A lease goes to the first waiter that has a session. */
@@ -27,47 +27,42 @@ public final class FeatureLevel {
     /** The highest level that this release can apply. */
     public static final int SUPPORTED = HOLDER_LABELS;
 
-    /** The newest wire version of commands at each level, from {@link #INITIAL} on. */
+    /** The newest wire version of commands at each level, starting with {@link #INITIAL}. */
     private static final int[] WIRE_VERSIONS = {1, 1, 1};
 
-    /** Above every id of the tick timer; those of a {@link FoundingTimer} are negative. */
+    /** Greater than every tick timer ID. The IDs of a {@link FoundingTimer} are negative. */
     private static final long TIMER_BASE = 1L << 62;
 
     private final SequencerCounters counters;
     private int level = INITIAL;
     private int proposed = INITIAL;
 
-    /** Begins at the initial level. @param counters that show the level, and report what all members support */
+    /** Starts at the initial level. The counters publish the level, and supply the one that all members support. */
     public FeatureLevel(final SequencerCounters counters) {
         this.counters = counters;
     }
 
-    /** Whether a timer raises the level. @param timerId from the log @return true for {@link #onFired} */
+    /** Returns whether a timer raises the level, and so belongs to {@link #onFired}. */
     public static boolean isTimer(final long timerId) {
         return timerId > TIMER_BASE + INITIAL && timerId <= TIMER_BASE + Short.MAX_VALUE;
     }
 
-    /** The level in effect. @return from {@link #INITIAL} */
+    /** Returns the level in effect, at least {@link #INITIAL}. */
     public int level() {
         return level;
     }
 
-    /** The newest wire version that is applied. @return commands of newer ones are refused */
+    /** Returns the newest wire version that this level allows. Commands of newer versions are refused. */
     public int wireVersion() {
         return WIRE_VERSIONS[level - INITIAL];
     }
 
-    /** A new term begins, which may have lost the proposal. */
+    /** Allows a new proposal, because the previous one may have been lost with the old leader. */
     public void onNewTerm() {
         proposed = level;
     }
 
-    /**
-     * Proposes the level that all members support, if it is higher.
-     *
-     * @param cluster that schedules the timer
-     * @param timestamp of the entry that is being applied
-     */
+    /** Proposes the level that all members support, if it is higher. The timestamp is that of the current log entry. */
     public void propose(final Cluster cluster, final long timestamp) {
         final int common = counters.featureLevelOfAll();
         if (common > Math.max(level, proposed)) {
@@ -79,8 +74,7 @@ public final class FeatureLevel {
     /**
      * Applies a proposal from the log.
      *
-     * @param cluster of the node
-     * @param timerId for which {@link #isTimer} holds
+     * @param timerId an ID for which {@link #isTimer} is true
      * @throws UnfitNodeException if this release does not support the level
      */
     public void onFired(final Cluster cluster, final long timerId) {
@@ -92,10 +86,9 @@ public final class FeatureLevel {
     }
 
     /**
-     * Raises the level; a lower one changes nothing.
+     * Raises the level to one from the log or a snapshot. A lower level is ignored.
      *
-     * @param logged from the log or a snapshot
-     * @throws UnfitNodeException if this release does not support it
+     * @throws UnfitNodeException if this release does not support the level
      */
     public void raise(final int logged) {
         if (logged > SUPPORTED) {
@@ -109,8 +102,8 @@ public final class FeatureLevel {
     }
 
     /**
-     * The first release ignores unknown timers, and after a downgrade would go on by the old rules. It stops at a message that
-     * belongs to no client session, so one is logged.
+     * The first release ignores unknown timers, so after a downgrade it would continue under the old rules. It does
+     * stop at a message without a client session, so this logs one.
      */
     private static void stopFirstRelease(final Cluster cluster) {
         final UnsafeBuffer empty = new UnsafeBuffer(new byte[WireLimits.HEADER_LENGTH]);

@@ -5,11 +5,11 @@ import io.fencegate.sequencer.charter.UnfitNodeException.Difference;
 import io.fencegate.sequencer.counters.SequencerCounters;
 
 /**
- * Brings the charter into the log, once in a cluster's life. When a term begins and the cluster is not founded, each node
- * schedules a {@link FoundingTimer} that bears the digest of its own charter; only the leader's gets into the log, where every node
- * compares it with its own. The first one in the log counts, whatever is fired later.
+ * Records the bootstrap configuration in the log, once per cluster. At the start of each term until then, every node
+ * schedules a {@link FoundingTimer} that carries the digest of its own configuration. Only the leader's timer reaches
+ * the log, where every node compares it with its own digest. The first such entry counts, and later ones are ignored.
  *
- * <p>Its state comes from the log alone. Called by the service container's thread.
+ * <p>Its state comes only from the log. Runs on the service thread.
  */
 public final class Founding {
     private final Charter charter;
@@ -17,34 +17,23 @@ public final class Founding {
     private final long timerId;
     private boolean isFounded;
 
-    /**
-     * A cluster that is not founded.
-     *
-     * @param charter of this node
-     * @param counters of this node
-     */
     public Founding(final Charter charter, final SequencerCounters counters) {
         this.charter = charter;
         this.counters = counters;
         timerId = FoundingTimer.CHARTER.id(charter.digest());
     }
 
-    /** Whether the log has said by what it decides. @return true from then on */
+    /** Returns whether the log has recorded the bootstrap configuration. */
     public boolean isFounded() {
         return isFounded;
     }
 
-    /** Digest of this node's charter, which is the cluster's once it is founded. @return 62 bits */
+    /** Returns the 62-bit digest of this node's configuration, which equals the cluster's after bootstrap. */
     public long digest() {
         return FoundingTimer.value(timerId);
     }
 
-    /**
-     * A term began: proposes this node's charter where there is none.
-     *
-     * @param cluster that fires the timer, if this node leads
-     * @param timestamp of the log
-     */
+    /** Proposes this node's configuration, unless the cluster is already bootstrapped. */
     public void onNewTerm(final Cluster cluster, final long timestamp) {
         if (!isFounded) {
             FoundingTimer.schedule(cluster, timerId, timestamp);
@@ -52,11 +41,9 @@ public final class Founding {
     }
 
     /**
-     * A founding timer fired, of whatever leader.
+     * Applies a bootstrap timer from the log, which any leader may have scheduled.
      *
-     * @param cluster that may hold this node's own timer still
-     * @param firedId of the timer
-     * @throws UnfitNodeException if the cluster was founded with another charter than this node's
+     * @throws UnfitNodeException if it bootstraps the cluster with a configuration that differs from this node's
      */
     public void onFired(final Cluster cluster, final long firedId) {
         if (isFounded) {
@@ -65,16 +52,14 @@ public final class Founding {
         }
         compare(FoundingTimer.value(firedId));
         found();
-        // A term that began since may have scheduled it anew: it would only be ignored.
+        // A later term may have scheduled this node's timer again.
         FoundingTimer.cancel(cluster, timerId);
     }
 
     /**
-     * Goes on as a snapshot says.
+     * Restores the state from a snapshot.
      *
-     * @param wasFounded whether there was a charter
-     * @param digest of it
-     * @throws UnfitNodeException if it is another charter than this node's
+     * @throws UnfitNodeException if the snapshot's bootstrap configuration differs from this node's
      */
     public void restore(final boolean wasFounded, final long digest) {
         if (wasFounded) {
@@ -83,7 +68,7 @@ public final class Founding {
         }
     }
 
-    /** A node is set up otherwise than its cluster. @return the exception to throw, which names this node's values */
+    /** Returns the exception for a configuration mismatch. Its message lists this node's values. */
     public UnfitNodeException unfit() {
         return new UnfitNodeException(
                 Difference.CHARTER,

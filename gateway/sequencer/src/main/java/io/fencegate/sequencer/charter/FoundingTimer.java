@@ -3,9 +3,8 @@ package io.fencegate.sequencer.charter;
 import io.aeron.cluster.service.Cluster;
 
 /**
- * Timers that bring a value of a node's configuration into the log, each in its id: only the leader's is ever fired, and
- * then every node hears the id. Ids of the tick timer are positive.
- *
+ * Timers whose IDs carry a value from a node's configuration into the log. Only the leader's timers fire, and every
+ * node then receives the ID. These IDs are negative; those of the tick timer are positive.
  * <pre>
  *    63       62         61                                   0
  *   +--------+----------+-------------------------------------+
@@ -13,15 +12,14 @@ import io.aeron.cluster.service.Cluster;
  *   +--------+----------+-------------------------------------+
  * </pre>
  *
- * <p>Immutable; the service container's thread.
+ * <p>Used on the service thread.
  */
 public enum FoundingTimer {
-    /** A first key for the seals. */
+    /** Carries the upper bits of the first seal key's fingerprint. */
     KEY(0),
-    /** The charter: commands are answered from then on. */
+    /** Carries the digest of the bootstrap configuration. Commands are refused until it fires. */
     CHARTER(1);
 
-    /** Bits of a value. */
     static final int VALUE_BITS = 62;
 
     private static final long VALUE_MASK = ~0L >>> (Long.SIZE - VALUE_BITS);
@@ -32,12 +30,7 @@ public enum FoundingTimer {
         mark = Long.MIN_VALUE | kind << VALUE_BITS;
     }
 
-    /**
-     * What a timer brings.
-     *
-     * @param timerId of any timer
-     * @return null for the tick timer
-     */
+    /** Returns the kind of a timer, or null if it is not a bootstrap timer. */
     public static FoundingTimer of(final long timerId) {
         if (timerId >= 0) {
             return null;
@@ -45,12 +38,12 @@ public enum FoundingTimer {
         return (timerId & ~VALUE_MASK) == KEY.mark ? KEY : CHARTER;
     }
 
-    /** The id that bears a value of 62 bits. */
+    /** Returns the timer ID that carries a 62-bit value. */
     long id(final long value) {
         return mark | value;
     }
 
-    /** The value that an id bears. */
+    /** Returns the value that a timer ID carries. */
     static long value(final long timerId) {
         return timerId & VALUE_MASK;
     }

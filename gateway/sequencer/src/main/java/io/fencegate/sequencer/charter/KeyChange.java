@@ -3,19 +3,16 @@ package io.fencegate.sequencer.charter;
 import io.fencegate.core.grant.SealKey.Action;
 
 /**
- * What an operator wants done with a key of the seals, and shows that it may.
+ * An operator's command to add or retire a seal key.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param clientId the operator's client
- * @param requestId of the command
- * @param action what to do
- * @param fingerprint of the key
- * @param revision of the live keys that the change is meant for
- * @param mac of the change by the newest live key
+ * @param fingerprint identifies the key
+ * @param revision the revision of the live keys that the command expects
+ * @param mac authorizes the change; computed with the newest live key
  */
 public record KeyChange(long clientId, long requestId, Action action, long fingerprint, long revision, long mac) {
-    /** Whether it is the same command, sent again. */
+    /** Returns whether this is a retry of the other command, which may be null. */
     boolean repeats(final KeyChange other) {
         return other != null
                 && clientId == other.clientId

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * Has the keys at hand that the log asks for, and lets the sealer seal with them. The log names keys by their
- * fingerprints; the keys themselves are in this node's file, which is read again where one is not known. A node that does
- * not find it can not go on.
+ * Tracks the live seal keys and loads them into the sealer. The log identifies keys by fingerprint. The keys themselves
+ * are in this node's key file, which is read again when a fingerprint is unknown. A node that still lacks the key
+ * stops.
  *
- * <p>The first key comes into the log as the charter does: each node that has a key schedules a {@link FoundingTimer} that bears
- * the upper bits of its fingerprint, when a term begins and there is no live key; the first one in the log counts.
+ * <p>The first key enters the log like the bootstrap configuration. If no key is live at the start of a term, each node
+ * that has one schedules a {@link FoundingTimer} with the upper bits of its fingerprint. The first such entry counts.
  *
- * <p>Its state comes from the log alone. Called by the service container's thread.
+ * <p>Its replicated state comes only from the log. Runs on the service thread.
  */
 public final class KeyKeeper {
     private static final int UNSEEN_BITS = Long.SIZE - FoundingTimer.VALUE_BITS;
@@ -29,11 +29,10 @@ public final class KeyKeeper {
     private LiveKeys live = LiveKeys.NONE;
 
     /**
-     * A keeper without a live key.
+     * Reads the key file. No key is live yet.
      *
-     * @param file of the keys that this node has, the newest last
-     * @param counters of this node
-     * @throws RuntimeException if the file can not be read
+     * @param file the source of this node's keys, newest last
+     * @throws RuntimeException if the file cannot be read
      */
     public KeyKeeper(final SealKey.Source file, final SequencerCounters counters) {
         this.file = file;
@@ -41,22 +40,17 @@ public final class KeyKeeper {
         known = file.read();
     }
 
-    /** Seals with the newest live key. @return for the service container's thread; its keys change */
+    /** Returns the sealer, which always uses the current live keys. Only the service thread may use it. */
     public Sealer sealer() {
         return sealer;
     }
 
-    /** The live keys. @return as the log has them so far */
+    /** Returns the live keys at the applied log position. */
     public LiveKeys live() {
         return live;
     }
 
-    /**
-     * A term began: proposes this node's newest key where there is none.
-     *
-     * @param cluster that fires the timer, if this node leads
-     * @param timestamp of the log
-     */
+    /** Proposes this node's newest key, if it has one and no key is live. */
     public void onNewTerm(final Cluster cluster, final long timestamp) {
         if (live.fingerprints().isEmpty() && !known.isEmpty()) {
             FoundingTimer.schedule(cluster, proposal(), timestamp);
@@ -64,11 +58,9 @@ public final class KeyKeeper {
     }
 
     /**
-     * A timer fired that names a first key, of whatever leader.
+     * Applies a timer that names the first key, which any leader may have scheduled.
      *
-     * @param cluster that may hold this node's own timer still
-     * @param timerId of the timer
-     * @throws UnfitNodeException if this node does not have that key
+     * @throws UnfitNodeException if this node lacks that key
      */
     public void onFired(final Cluster cluster, final long timerId) {
         if (!live.fingerprints().isEmpty()) {
@@ -78,19 +70,18 @@ public final class KeyKeeper {
         final long bits = FoundingTimer.value(timerId);
         final SealKey key = find(
                 fingerprint -> fingerprint >>> UNSEEN_BITS == bits,
-                // The last digit is not known to the log.
+                // The timer ID has no room for all bits of the last digit.
                 String.format("%016x", bits << UNSEEN_BITS).substring(0, 15) + "?");
         take(live.founded(key.fingerprint()));
         FoundingTimer.cancel(cluster, proposal());
     }
 
     /**
-     * Changes the live keys, or says why not.
+     * Validates and applies a key change.
      *
-     * @param change that is asked for
-     * @param logPosition behind its command
-     * @return the refusal, or null if it is done
-     * @throws UnfitNodeException if this node does not have a key that is live from now on
+     * @param logPosition the log position after the command
+     * @return the refusal, or null if the change was applied
+     * @throws UnfitNodeException if this node lacks a key that becomes live
      */
     public LeaseVerdict change(final KeyChange change, final long logPosition) {
         final boolean hasMac =
@@ -103,10 +94,9 @@ public final class KeyKeeper {
     }
 
     /**
-     * Goes on as a snapshot says, which is whole.
+     * Restores the live keys from a verified snapshot.
      *
-     * @param restored keys that are live
-     * @throws UnfitNodeException if this node does not have one of them
+     * @throws UnfitNodeException if this node lacks one of them
      */
     public void restore(final LiveKeys restored) {
         take(restored);

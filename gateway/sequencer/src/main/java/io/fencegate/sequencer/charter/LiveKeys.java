@@ -6,24 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which keys of the seals are live, by their fingerprints: replicated, and changed by commands of the log alone.
+ * The fingerprints of the live seal keys. This is replicated state, changed only by log entries.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param revision count of the changes; 0: there never was a key
- * @param fingerprints of the live keys, the newest first, at most two
- * @param retirementPosition of the latest retirement in the cluster's log, 0 if there was none: a log that is replayed
- *     from behind it asks for no retired key
- * @param last the latest change by a command, so that it may be repeated; null if there was none
+ * @param revision the number of changes; 0 if there has never been a key
+ * @param fingerprints at most two, newest first
+ * @param retirementPosition the log position of the latest retirement, or 0 if there was none; a replay that starts
+ *     after it needs no retired key
+ * @param last the latest command that changed the keys, kept to recognize a retry; null if there was none
  */
 public record LiveKeys(long revision, List<Long> fingerprints, long retirementPosition, KeyChange last) {
-    /** Keys that are live at once: one that is about to go, and the one that takes its place. */
+    /** The maximum number of live keys: the one being retired and its replacement. */
     public static final int KEYS_MAX = 2;
 
-    /** No key, ever. */
+    /** The state before the first key. */
     public static final LiveKeys NONE = new LiveKeys(0, List.of(), 0, null);
 
-    /** Checks the values and freezes the list. */
+    /** Validates the values and copies the list. */
     public LiveKeys {
         fingerprints = List.copyOf(fingerprints);
         final boolean isTwice = fingerprints.stream().distinct().count() < fingerprints.size();
@@ -34,11 +34,10 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
     }
 
     /**
-     * What is to be said of a change, first match.
+     * Validates a change.
      *
-     * @param change that is asked for
-     * @param hasMac whether the newest live key made its MAC
-     * @return the refusal, or null if it is to be done, or was done as the latest one
+     * @param hasMac whether its MAC was computed with the newest live key
+     * @return the first refusal that applies, or null if the change is valid or is a retry of the latest one
      */
     LeaseVerdict refusal(final KeyChange change, final boolean hasMac) {
         if (change.repeats(last)) {
@@ -63,22 +62,15 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
         return fingerprints.size() == 1 ? LeaseVerdict.LAST_KEY : null;
     }
 
-    /**
-     * The first key.
-     *
-     * @param fingerprint of it
-     * @return the keys then
-     */
+    /** Returns the state in which this is the first live key. */
     LiveKeys founded(final long fingerprint) {
         return new LiveKeys(1, List.of(fingerprint), 0, null);
     }
 
     /**
-     * Does a change that is not refused.
+     * Returns the state after a valid change, or this one if the change is a retry.
      *
-     * @param change that is asked for
-     * @param logPosition behind its command
-     * @return the keys then; the same if it is the latest change, repeated
+     * @param logPosition the log position after the command
      */
     LiveKeys after(final KeyChange change, final long logPosition) {
         if (change.repeats(last)) {

@@ -1,17 +1,15 @@
 package io.fencegate.sequencer.charter;
 
 /**
- * This node is set up otherwise than the log says, and would answer otherwise than the others: it must not go on. Its
- * message is one line for the operator, and tells what to mend.
- *
- * <p>Immutable; any thread.
+ * Thrown when a node's configuration, keys or release do not match the log. The node must stop, because its responses
+ * would differ from those of the other nodes. The one-line message tells the operator what to fix.
  */
 public final class UnfitNodeException extends RuntimeException {
-    /** In what a node differs. */
+    /** What does not match. */
     public enum Difference {
-        /** Its limits, tick or members are others. */
+        /** The node's limits, tick interval or member count differ, or it does not support the feature level. */
         CHARTER,
-        /** It does not have a key that is live. */
+        /** The node lacks a live seal key. */
         KEY
     }
 
@@ -24,7 +22,6 @@ public final class UnfitNodeException extends RuntimeException {
         this.difference = difference;
     }
 
-    /** In what this node differs. @return what is to be mended */
     public Difference difference() {
         return difference;
     }

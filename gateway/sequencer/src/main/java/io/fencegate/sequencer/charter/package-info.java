@@ -1,5 +1,5 @@
 /**
- * Internal: the cluster's bootstrap configuration, feature level and live seal keys.
+ * Internal: the settings that a sequencer cluster is bootstrapped with.
  *
  * <p>Only the types marked "Public API" are intended for applications.
  */

@@ -11,11 +11,11 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Shows the counters of a node to other processes, in the counters file of its media driver. Asks for them without
- * waiting and copies values into those that it was given; a counter that it does not get costs nothing but itself: the
- * error is reported to the node's error handler, and the node goes on.
+ * Publishes a node's counters to other processes, in the counters file of its media driver. It allocates the Aeron
+ * counters asynchronously. If an allocation fails, the error goes to the node's error handler and the node continues
+ * without that counter.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class CounterMirror {
     private final int memberId;
@@ -23,13 +23,7 @@ public final class CounterMirror {
     private Cluster cluster;
     private Aeron aeron;
 
-    /**
-     * A mirror that shows nothing yet.
-     *
-     * @param memberId of the node
-     * @param sessionsMax sessions that this node lets be open at once
-     * @param counters of the node
-     */
+    /** Creates a mirror that publishes nothing until {@link #start}. */
     public CounterMirror(final int memberId, final int sessionsMax, final SequencerCounters counters) {
         this.memberId = memberId;
         add(SequencerCountersDescriptor.POSITION_APPLIED_TYPE_ID, "position applied", counters::positionApplied);
@@ -63,11 +57,7 @@ public final class CounterMirror {
         cells.add(new Cell(typeId, 1, "key fingerprint: older", () -> counters.keyFingerprint(1)));
     }
 
-    /**
-     * Asks for the counters.
-     *
-     * @param startedCluster whose media driver holds them
-     */
+    /** Requests the counters from the cluster's media driver, without waiting for them. */
     public void start(final Cluster startedCluster) {
         cluster = startedCluster;
         try {
@@ -80,11 +70,7 @@ public final class CounterMirror {
         }
     }
 
-    /**
-     * Copies what changed.
-     *
-     * @return how many counters
-     */
+    /** Copies the values that have changed, and returns their number. */
     public int poll() {
         int work = 0;
         for (int i = 0; i < cells.size(); i++) {
@@ -105,11 +91,11 @@ public final class CounterMirror {
         try {
             cluster.context().errorHandler().onError(failure);
         } catch (final RuntimeException ignored) {
-            // Who can not even report that a counter is missing still grants leases.
+            // A failure to report a missing counter must not stop the service.
         }
     }
 
-    /** One counter: asked for, then there, then maybe gone again. */
+    /** One Aeron counter and the source of its value. The counter may be pending, available or closed. */
     private final class Cell {
         private static final long NOT_ASKED = Aeron.NULL_VALUE;
 

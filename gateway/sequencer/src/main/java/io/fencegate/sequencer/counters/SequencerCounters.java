@@ -12,11 +12,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * What one node counts since it started, and how full its lease table is. A node that replays its log counts again what
- * it replays. Other processes read the same from the media driver's counters ({@link SequencerCountersDescriptor}).
+ * A node's event counts since it started, and the occupancy of its lease table. Replayed log entries are counted again.
+ * Other processes read these values from the media driver's counters; see {@link SequencerCountersDescriptor}.
  *
- * <p>Written by the service container's thread, but for what is refused before a session opens, which the consensus
- * module's counts; read by any.
+ * <p>The service thread writes them, except where a method names another thread. Any thread may read them.
  */
 public final class SequencerCounters implements LoginCounters {
     private static final int VERDICT_CODE_MAX = 63;
@@ -42,32 +41,27 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicLong sessionsRefused = new AtomicLong();
     private final AtomicLong loginsRefused = new AtomicLong();
 
-    /**
-     * Commands refused by one rule, and waits that ended without a grant.
-     *
-     * @param verdict the rule
-     * @return their count
-     */
+    /** Returns the number of commands refused, and waits ended without a grant, with this verdict. */
     public long refusals(final LeaseVerdict verdict) {
         return refusals.get(verdict.code());
     }
 
-    /** Answers whose client could not be reached; each is had by asking again. @return their count */
+    /** Returns the number of responses that could not be sent. A client recovers one by repeating its command. */
     public long egressFailures() {
         return egressFailures.get();
     }
 
-    /** How often a watcher did not keep up, and had to watch anew. @return the count */
+    /** Returns how often a watcher fell behind and had to watch again. */
     public long watchesDropped() {
         return watchesDropped.get();
     }
 
-    /** How much of the log this node has applied. @return a position in the cluster's log, in bytes */
+    /** Returns the log position, in bytes, up to which this node has applied entries. */
     public long positionApplied() {
         return progress.positionApplied();
     }
 
-    /** Signs of life of the service: one for each of its duty cycles. @return their count */
+    /** Returns the number of the service's duty cycles, which shows that it is running. */
     public long beats() {
         return progress.dutyCycles();
     }
@@ -77,171 +71,142 @@ public final class SequencerCounters implements LoginCounters {
         return progress;
     }
 
-    /** Lease events in the log so far: granted, renewed, released, expired, revoked. @return their count */
+    /** Returns the number of lease events in the log: grants, renewals, releases, expiries and revocations. */
     public long leaseEvents() {
         return leaseEvents.get();
     }
 
-    /** Whether the cluster is founded, as far as this node has applied the log. @return false while it refuses commands */
+    /** Returns whether the cluster is bootstrapped at this node's log position. Commands are refused until then. */
     public boolean isFounded() {
         return founded.get() != 0;
     }
 
-    /** Foundings that came into the log behind the first one, and change nothing. @return their count */
+    /** Returns the number of bootstrap entries that were ignored because an earlier one was in the log. */
     public long foundingsIgnored() {
         return foundingsIgnored.get();
     }
 
-    /** Changes of the live keys so far. @return their count, 0 where there never was a key */
+    /** Returns the number of changes to the live keys; 0 if there has never been a key. */
     public long keysRevision() {
         return keysRevision.get();
     }
 
     /**
-     * Fingerprint of a live key.
+     * Returns the fingerprint of a live key, or 0 if there is no such key.
      *
-     * @param index 0 the newest, 1 the older one
-     * @return the fingerprint, 0 where there is none
+     * @param index 0 for the newest key, 1 for the older one
      */
     public long keyFingerprint(final int index) {
         return keys.get(index);
     }
 
-    /**
-     * A limit of the lease table.
-     *
-     * @param limit which
-     * @return its value now, 0 before the service lives
-     */
+    /** Returns the current value of a lease table limit, or 0 before the service's first duty cycle. */
     public long limit(final LeaseLimit limit) {
         final LeaseLimits now = limits.get();
         return now == null ? 0 : now.valueOf(limit);
     }
 
-    /** Live leases. @return their count */
+    /** Returns the number of live leases. */
     public long leases() {
         return leases.get();
     }
 
-    /** Waits in all queues. @return their count */
+    /** Returns the number of waiters in all queues. */
     public long waiters() {
         return waiters.get();
     }
 
-    /** Clients remembered. @return their count */
+    /** Returns the number of clients that the lease table tracks. */
     public long clients() {
         return clients.get();
     }
 
-    /** Watches that stand. @return their count */
+    /** Returns the number of active watches. */
     public long watches() {
         return watches.get();
     }
 
-    /** Sessions open by the log, as far as it is applied. @return their count */
+    /** Returns the number of open sessions at the applied log position. */
     @Override
     public long sessions() {
         return sessions.get();
     }
 
-    /** Sessions that opened since this node started, those that closed included. @return their count, rising */
+    /** Returns the number of sessions opened since this node started, including those that have closed. */
     @Override
     public long sessionsOpened() {
         return sessionsOpened.get();
     }
 
-    /** Clients that this node did not let in because as many sessions were open as may. @return their count */
+    /** Returns the number of clients that this node refused because of the session limit. */
     public long sessionsRefused() {
         return sessionsRefused.get();
     }
 
-    /** Clients that this node did not let in because they did not log in, or not with the right secret. @return their count */
+    /** Returns the number of clients that this node refused because they did not log in or had the wrong secret. */
     public long loginsRefused() {
         return loginsRefused.get();
     }
 
-    /**
-     * A snapshot was taken over.
-     *
-     * @param open sessions that are open by it
-     */
+    /** Sets the number of open sessions after a snapshot was loaded. */
     public void onSessionsRestored(final int open) {
         sessions.set(open);
     }
 
-    /** A session opened. */
     public void onSessionOpened() {
-        sessions.incrementAndGet(); // First, so that who waits for the other count finds this one changed.
+        sessions.incrementAndGet(); // First, so a reader that sees the other count also sees this one.
         sessionsOpened.incrementAndGet();
     }
 
-    /** A session closed. */
     public void onSessionClosed() {
         sessions.decrementAndGet();
     }
 
-    /** There was no room for a client. Called by the consensus module's thread. */
+    /** Counts a client refused because of the session limit. Called by the consensus thread. */
     @Override
     public void onSessionRefused() {
         sessionsRefused.incrementAndGet();
     }
 
-    /** A client did not log in as it should. Called by the consensus module's thread. */
+    /** Counts a failed login. Called by the consensus thread. */
     @Override
     public void onLoginRefused() {
         loginsRefused.incrementAndGet();
     }
 
-    /**
-     * A command was refused, or a wait ended without a grant.
-     *
-     * @param verdict the rule
-     */
+    /** Counts a refused command, or a wait that ended without a grant. */
     public void onRefused(final LeaseVerdict verdict) {
         refusals.lazySet(verdict.code(), refusals.get(verdict.code()) + 1);
     }
 
-    /**
-     * An answer left, or did not.
-     *
-     * @param isSent whether its session took it
-     */
+    /** Counts an egress failure if the session did not accept a response. */
     public void onSent(final boolean isSent) {
         if (!isSent) {
             egressFailures.lazySet(egressFailures.get() + 1);
         }
     }
 
-    /** A watcher did not take an event. */
+    /** Counts a watch whose session did not accept an event. */
     public void onWatchDropped() {
         watchesDropped.lazySet(watchesDropped.get() + 1);
     }
 
-    /** The log has said by what it decides. */
+    /** Records that the cluster is bootstrapped. */
     public void onFounded() {
         founded.lazySet(1);
     }
 
-    /** The log says it again. */
+    /** Counts a redundant bootstrap entry. */
     public void onFoundingIgnored() {
         foundingsIgnored.lazySet(foundingsIgnored.get() + 1);
     }
 
-    /**
-     * The service lives.
-     *
-     * @param position that it has applied
-     */
+    /** Records a duty cycle of the service and the log position that it has applied. */
     public void onBeat(final long position) {
         progress.onDutyCycle(position);
     }
 
-    /**
-     * These keys are live from now on.
-     *
-     * @param revision of them
-     * @param fingerprints the newest first, at most two
-     */
+    /** Records the live keys: at most two fingerprints, newest first. */
     public void onKeys(final long revision, final List<Long> fingerprints) {
         for (int i = 0; i < keys.length(); i++) {
             keys.lazySet(i, i < fingerprints.size() ? fingerprints.get(i) : 0);
@@ -249,29 +214,17 @@ public final class SequencerCounters implements LoginCounters {
         keysRevision.lazySet(revision);
     }
 
-    /** These limits hold now. @param now the limits */
+    /** Records the limits in effect. */
     public void onLimits(final LeaseLimits now) {
         limits.lazySet(now);
     }
 
-    /**
-     * An entry of the log is being applied.
-     *
-     * @param position behind it
-     */
+    /** Records the log position after the entry that is being applied. */
     public void onApplied(final long position) {
         progress.onApplied(position);
     }
 
-    /**
-     * The lease table is now so full.
-     *
-     * @param leasesNow live
-     * @param waitersNow in all queues
-     * @param clientsNow remembered
-     * @param watchesNow that stand
-     * @param leaseEventsNow so far
-     */
+    /** Records the lease table's occupancy and its total number of lease events. */
     public void onTable(
             final int leasesNow,
             final int waitersNow,
@@ -285,22 +238,22 @@ public final class SequencerCounters implements LoginCounters {
         leaseEvents.lazySet(leaseEventsNow);
     }
 
-    /** The cluster's feature level at this node's position. @return from 1 */
+    /** Returns the cluster's feature level at this node's log position, at least 1. */
     public int featureLevel() {
         return featureLevel.get();
     }
 
-    /** The log raised the feature level. @param level from 1 */
+    /** Records the feature level in effect. */
     public void onFeatureLevel(final int level) {
         featureLevel.set(level);
     }
 
-    /** The highest feature level that every member supports. @return 1 while a member is silent */
+    /** Returns the highest feature level that every member supports, or 1 while a member is silent. */
     public int featureLevelOfAll() {
         return featureLevelOfAll.get();
     }
 
-    /** Called by the maintenance thread. @param level the highest that every member supports */
+    /** Records the highest feature level that every member supports. Called by the maintenance thread. */
     public void onFeatureLevelOfAll(final int level) {
         featureLevelOfAll.set(level);
     }

@@ -10,18 +10,19 @@ import io.fencegate.core.access.Principal;
 import java.util.List;
 
 /**
- * Encodes what operators are told of who may do what and offers it to their sessions: a few tries, and never a wait.
+ * Encodes access rules and offers them to an operator's session without blocking. Each method returns false if the
+ * session is null or did not accept the message.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class AccessPublisher {
-    /** Longest rule: rights, and two names with their lengths. */
+    /** The encoded length of the longest rule: its rights, and two names with their lengths. */
     private static final int RULE_LENGTH_MAX =
             1 + 2 * Short.BYTES + Principal.NAME_LENGTH_MAX + WireLimits.NAME_LENGTH_MAX;
 
     private static final int HEAD_LENGTH = WireLimits.HEADER_LENGTH + AccessEncoder.BLOCK_LENGTH + 2 * Short.BYTES;
 
-    /** Rules of one page at most: as many of the longest as one fragment takes. */
+    /** The number of maximum-length rules that fit in one fragment. */
     public static final int RULES_PER_PAGE_MAX =
             (WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX - HEAD_LENGTH) / RULE_LENGTH_MAX;
 
@@ -29,14 +30,9 @@ public final class AccessPublisher {
     private final AccessEncoder encoder = new AccessEncoder();
 
     /**
-     * Sends an {@code Access} with a page of the rules.
+     * Sends an {@code Access} with one page of rules.
      *
-     * @param session to the operator, or null
-     * @param clientId the operator's
-     * @param requestId of the command
-     * @param access the rules
-     * @param from place of the first rule; none is there if it is not one of them
-     * @return false if the session did not take it
+     * @param from the index of the first rule; a negative one counts as 0, and one past the end gives an empty page
      */
     public boolean onPage(
             final ClientSession session,
@@ -52,14 +48,7 @@ public final class AccessPublisher {
         return send(session, access.rules().subList(first, end));
     }
 
-    /**
-     * Sends an {@code Access} with the rule that was changed, as it stands now.
-     *
-     * @param session to the operator, or null
-     * @param change that was made
-     * @param access the rules
-     * @return false if the session did not take it
-     */
+    /** Sends an {@code Access} with the current state of the rule that was changed. */
     public boolean onChanged(final ClientSession session, final AccessChange change, final AccessTable access) {
         final AccessRule rule = change.rule();
         begin(change.clientId(), change.requestId(), access);

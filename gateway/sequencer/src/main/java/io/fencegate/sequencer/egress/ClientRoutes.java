@@ -6,17 +6,17 @@ import io.fencegate.core.lease.order.ClientIndex;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Through which cluster session a client is reached when the sequencer has something to say unasked: the latest session
- * in which it sent a command. Built from the log alone, so that every node knows the same; a waiter
- * without a route is passed over.
+ * Maps each client to the cluster session of its latest command, which is where unsolicited responses are sent. The map
+ * is built only from the log, so it is the same on every node. A waiter without a route is skipped while another has
+ * one.
  *
- * <p>Bounded: while it is full, clients that it does not know get their answers only when they ask again. A route that
- * ends is used again for another client.
+ * <p>Its size is bounded by the client limit. While it is full, an unknown client gets a delayed response only by
+ * repeating its command. Route objects are pooled.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class ClientRoutes {
-    /** No session. */
+    /** The session ID of a client without a route. */
     public static final long NO_SESSION = -1;
 
     private final LiveLimits limits;
@@ -24,21 +24,12 @@ public final class ClientRoutes {
     private final Long2ObjectHashMap<Chain<Route>> routesBySession = new Long2ObjectHashMap<>();
     private final Chain<Route> routesFree = new Chain<>();
 
-    /**
-     * Knows no client yet.
-     *
-     * @param limits of the clients known at once; where that falls, nobody is forgotten
-     */
+    /** Creates an empty map. Lowering the client limit later does not remove routes. */
     public ClientRoutes(final LiveLimits limits) {
         this.limits = limits;
     }
 
-    /**
-     * A client sent a command.
-     *
-     * @param clientId that sent it
-     * @param sessionId of the cluster session in which it came
-     */
+    /** Records the session in which a client sent a command. */
     public void onCommand(final long clientId, final long sessionId) {
         final Route known = routes.find(clientId);
         if (known == null && routes.size() < limits.now().clients()) {
@@ -49,12 +40,7 @@ public final class ClientRoutes {
         }
     }
 
-    /**
-     * Takes over a route of a snapshot, however many there are.
-     *
-     * @param clientId of the client, who has no route yet
-     * @param sessionId of its cluster session
-     */
+    /** Adds a route, ignoring the client limit, as loading a snapshot requires. The client must not have one yet. */
     public void restore(final long clientId, final long sessionId) {
         final Route free = routesFree.poll();
         final Route route = free == null ? new Route() : free;
@@ -63,11 +49,7 @@ public final class ClientRoutes {
         lead(route, sessionId);
     }
 
-    /**
-     * A cluster session ended: its clients can not be reached until they come back.
-     *
-     * @param sessionId of the session
-     */
+    /** Removes a closed session's routes. Its clients are unreachable until they send another command. */
     public void onSessionClosed(final long sessionId) {
         final Chain<Route> ended = routesBySession.remove(sessionId);
         if (ended == null) {
@@ -79,22 +61,15 @@ public final class ClientRoutes {
         routesFree.appendAll(ended);
     }
 
-    /**
-     * The session of a client.
-     *
-     * @param clientId of the client
-     * @return its cluster session, or {@link #NO_SESSION}
-     */
+    /** Returns a client's session ID, or {@link #NO_SESSION}. */
     public long sessionOf(final long clientId) {
         final Route route = routes.find(clientId);
         return route == null ? NO_SESSION : route.sessionId;
     }
 
     /**
-     * Shows every route, in the order of the clients' ids: nodes that came to the same routes by different ways, one of
-     * them from a snapshot, show the same.
-     *
-     * @param visitor of clientId and session
+     * Visits each client ID and its session ID. The order is by client ID, so it does not depend on whether the routes
+     * came from the log or a snapshot.
      */
     public void forEach(final RouteVisitor visitor) {
         for (final long clientId : routes.ids()) {
@@ -124,7 +99,7 @@ public final class ClientRoutes {
         void onRoute(long clientId, long sessionId);
     }
 
-    /** Where a client is; it stands in the chain of that session. */
+    /** A client's route, linked into its session's list. */
     private static final class Route extends Chain.Link<Route> {
         private long clientId;
         private long sessionId;

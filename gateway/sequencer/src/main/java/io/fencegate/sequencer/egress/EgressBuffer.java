@@ -6,10 +6,10 @@ import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Where one message is encoded, and how it is offered: a few tries, and never a wait, because a client that does not
- * read must not hold up the cluster.
+ * A buffer for encoding one message and offering it to a session. An offer is tried a few times and never blocks,
+ * because a client that does not read must not stall the cluster.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class EgressBuffer {
     private static final int OFFER_TRIES = 3;
@@ -25,7 +25,7 @@ final class EgressBuffer {
         return header;
     }
 
-    /** Offers what was encoded. Returns false if there is no such session, or it did not take it. */
+    /** Offers the encoded message. Returns false if the session is null or did not accept it. */
     boolean send(final ClientSession session, final int encodedLength) {
         if (session == null) {
             return false;

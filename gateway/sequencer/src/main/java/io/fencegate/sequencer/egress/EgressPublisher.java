@@ -18,11 +18,12 @@ import io.fencegate.core.lease.command.LeaseCommand;
 import org.agrona.DirectBuffer;
 
 /**
- * Encodes answers and offers them to a client's session: a few tries, and never a wait, because a client that does not
- * read must not hold up the cluster. An answer that could not be sent is there when the client repeats its request.
- * Whether it could be sent differs from node to node, so nothing may depend on it but a counter.
+ * Encodes responses and offers them to a client's session without blocking. Each method returns false if the session is
+ * null or did not accept the response; the client then recovers it by repeating its command. That result differs
+ * between nodes, so only counters may depend on it.
  *
- * <p>Seals are made here, when an answer leaves, and kept nowhere. Called by the service container's thread.
+ * <p>Seals are computed here with the newest key, when a response is sent, and are never stored. Runs on the service
+ * thread.
  */
 public final class EgressPublisher {
     private final Sealer sealer;
@@ -38,29 +39,11 @@ public final class EgressPublisher {
     private final DescribedEncoder described = new DescribedEncoder();
     private final UnwatchedEncoder unwatched = new UnwatchedEncoder();
 
-    /**
-     * Builds a publisher.
-     *
-     * @param sealer of the grants
-     */
     public EgressPublisher(final Sealer sealer) {
         this.sealer = sealer;
     }
 
-    /**
-     * Sends a {@code Granted}.
-     *
-     * @param session to the holder
-     * @param clientId holder
-     * @param requestId of the acquire
-     * @param token of the grant
-     * @param ttlMs the lease's time to live
-     * @param remainingMs what is left of it
-     * @param name buffer of the resource's name
-     * @param offset of the name
-     * @param length of the name
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Granted} with the grant's seal. The buffer holds the resource name. */
     public boolean onGranted(
             final ClientSession session,
             final long clientId,
@@ -82,15 +65,7 @@ public final class EgressPublisher {
         return out.send(session, granted.encodedLength());
     }
 
-    /**
-     * Sends a {@code Queued}.
-     *
-     * @param session to the client
-     * @param clientId that waits
-     * @param requestId of the acquire
-     * @param place in the queue, from 1
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Queued} with the waiter's position in the queue, from 1. */
     public boolean onQueued(final ClientSession session, final long clientId, final long requestId, final int place) {
         queued.wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .requestId(requestId)
@@ -99,17 +74,7 @@ public final class EgressPublisher {
         return out.send(session, queued.encodedLength());
     }
 
-    /**
-     * Sends a {@code Denied}.
-     *
-     * @param session to the client
-     * @param clientId that asked
-     * @param requestId of the acquire
-     * @param holder clientId of the holder
-     * @param token of the holder
-     * @param remainingMs what is left of the holder's lease
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Denied} with the current holder's client ID, token and remaining lease time. */
     public boolean onDenied(
             final ClientSession session,
             final long clientId,
@@ -126,20 +91,7 @@ public final class EgressPublisher {
         return out.send(session, denied.encodedLength());
     }
 
-    /**
-     * Sends a {@code Renewed}, which bears the grant's seal by the newest key.
-     *
-     * @param session to the holder
-     * @param clientId holder
-     * @param requestId of the renew
-     * @param token of the lease
-     * @param ttlMs the lease's time to live
-     * @param remainingMs what is left of it
-     * @param name buffer of the resource's name
-     * @param offset of the name
-     * @param length of the name
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Renewed} with a new seal for the grant. The buffer holds the resource name. */
     public boolean onRenewed(
             final ClientSession session,
             final long clientId,
@@ -160,15 +112,7 @@ public final class EgressPublisher {
         return out.send(session, renewed.encodedLength());
     }
 
-    /**
-     * Sends a {@code Released}.
-     *
-     * @param session to the client
-     * @param clientId holder that was
-     * @param requestId of the release
-     * @param token of the lease
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Released}. */
     public boolean onReleased(
             final ClientSession session, final long clientId, final long requestId, final long token) {
         released.wrapAndApplyHeader(out.buffer(), 0, out.header())
@@ -178,15 +122,7 @@ public final class EgressPublisher {
         return out.send(session, released.encodedLength());
     }
 
-    /**
-     * Sends a {@code WaitCancelled}.
-     *
-     * @param session to the client
-     * @param clientId that waited
-     * @param requestId of the command
-     * @param waitRequestId of the acquire
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code WaitCancelled}. {@code waitRequestId} identifies the acquire that was waiting. */
     public boolean onCancelled(
             final ClientSession session, final long clientId, final long requestId, final long waitRequestId) {
         cancelled
@@ -198,18 +134,11 @@ public final class EgressPublisher {
     }
 
     /**
-     * Sends a {@code Revoked}, which bears the seal of the fresh token by the newest key.
+     * Sends a {@code Revoked} to the operator.
      *
-     * @param session to the operator
-     * @param clientId the operator's
-     * @param requestId of the revoke
-     * @param token the fresh one
-     * @param revokedToken of the lease that ended
-     * @param revokedHolder clientId of its holder
-     * @param name buffer of the resource's name
-     * @param offset of the name
-     * @param length of the name
-     * @return false if the session did not take it
+     * @param token a new token for the operator, which is sealed
+     * @param revokedToken the token of the lease that ended
+     * @param revokedHolder the client ID of that lease's holder
      */
     public boolean onRevoked(
             final ClientSession session,
@@ -232,18 +161,7 @@ public final class EgressPublisher {
         return out.send(session, revoked.encodedLength());
     }
 
-    /**
-     * Sends a {@code Described}.
-     *
-     * @param session to the client
-     * @param command that asked, with the name
-     * @param holder clientId of the holder, 0 if nobody holds it
-     * @param token of the lease, 0 if nobody holds it
-     * @param ttlMs the lease's time to live
-     * @param remainingMs what is left of it
-     * @param waiters how many wait for it
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Described}. The holder and token are 0 if the resource is free. */
     public boolean onDescribed(
             final ClientSession session,
             final LeaseCommand command,
@@ -265,15 +183,7 @@ public final class EgressPublisher {
         return out.send(session, described.encodedLength());
     }
 
-    /**
-     * Sends an {@code Unwatched}.
-     *
-     * @param session to the client
-     * @param clientId that watched
-     * @param requestId of the command
-     * @param watchRequestId of the watch
-     * @return false if the session did not take it
-     */
+    /** Sends an {@code Unwatched}. {@code watchRequestId} identifies the watch that ended. */
     public boolean onUnwatched(
             final ClientSession session, final long clientId, final long requestId, final long watchRequestId) {
         unwatched
@@ -287,14 +197,9 @@ public final class EgressPublisher {
     /**
      * Sends a {@code LeaseRefused}.
      *
-     * @param session to the client
-     * @param clientId that asked
-     * @param requestId of the command
-     * @param verdict the rule that refused
-     * @param currentToken of the resource's holder, 0 if none
-     * @param currentHolder clientId of the resource's holder, 0 if none
-     * @param end how the caller's lease ended
-     * @return false if the session did not take it
+     * @param currentToken the token of the resource's holder, or 0 if there is none
+     * @param currentHolder the client ID of the resource's holder, or 0 if there is none
+     * @param end how the requesting client's lease ended
      */
     public boolean onRefused(
             final ClientSession session,

@@ -8,10 +8,10 @@ import io.fencegate.core.lease.watch.LeaseEvent;
 import io.fencegate.core.lease.watch.Watch;
 
 /**
- * Encodes what watchers are told and offers it to their sessions: a few tries, and never a wait. Whether it could be
- * sent differs from node to node.
+ * Encodes watch messages and offers them to a watcher's session without blocking. Each method returns false if the
+ * session is null or did not accept the message. That result differs between nodes.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class EventPublisher {
     private final EgressBuffer out = new EgressBuffer();
@@ -19,14 +19,7 @@ public final class EventPublisher {
     private final LeaseEventEncoder leaseEvent = new LeaseEventEncoder();
     private final WatchDroppedEncoder dropped = new WatchDroppedEncoder();
 
-    /**
-     * Sends a {@code Watching}.
-     *
-     * @param session to the watcher, or null
-     * @param watch that stands
-     * @param revision of the last event before it
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code Watching} with the revision of the last event before the watch started. */
     public boolean onWatching(final ClientSession session, final Watch watch, final long revision) {
         watching.wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .requestId(watch.requestId())
@@ -35,14 +28,7 @@ public final class EventPublisher {
         return out.send(session, watching.encodedLength());
     }
 
-    /**
-     * Sends a {@code LeaseEvent}.
-     *
-     * @param session to the watcher, or null
-     * @param watch to be told
-     * @param event that happened
-     * @return false if the session did not take it
-     */
+    /** Sends a {@code LeaseEvent}. */
     public boolean onEvent(final ClientSession session, final Watch watch, final LeaseEvent event) {
         leaseEvent
                 .wrapAndApplyHeader(out.buffer(), 0, out.header())
@@ -58,12 +44,9 @@ public final class EventPublisher {
     }
 
     /**
-     * Sends a {@code WatchDropped}.
+     * Sends a {@code WatchDropped}, which reports that the watch has missed events.
      *
-     * @param session to the watcher, or null
-     * @param watch of which events were missed
-     * @param revision of the last event that was sent, 0 if this node does not know
-     * @return false if the session did not take it
+     * @param revision the revision of the last event sent, or 0 if this node does not know it
      */
     public boolean onWatchDropped(final ClientSession session, final Watch watch, final long revision) {
         dropped.wrapAndApplyHeader(out.buffer(), 0, out.header())

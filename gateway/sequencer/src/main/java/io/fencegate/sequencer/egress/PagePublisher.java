@@ -8,15 +8,15 @@ import io.fencegate.core.lease.command.LeaseVisitor;
 import org.agrona.DirectBuffer;
 
 /**
- * Encodes pages of live leases, as many on each as one message takes, and offers them.
+ * Encodes a page of live leases, as many as fit in one message, and offers it to a session without blocking.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class PagePublisher implements LeaseVisitor {
     private static final int NAME_LENGTH_BYTES = NameEncodingEncoder.varDataEncodingOffset();
     private static final int LAST_LENGTH_MAX = NAME_LENGTH_BYTES + WireLimits.NAME_LENGTH_MAX;
 
-    /** Leases that one page takes at most: as many as fit if their names are as short as may be. */
+    /** The maximum number of leases in a page, reached when all names have the minimum length. */
     public static final int LEASES_MAX = (WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX
                     - WireLimits.HEADER_LENGTH
                     - LeasesEncoder.BLOCK_LENGTH
@@ -28,12 +28,7 @@ public final class PagePublisher implements LeaseVisitor {
     private final LeasesEncoder leases = new LeasesEncoder();
     private LeasesEncoder.LeaseEncoder page;
 
-    /**
-     * Begins a page.
-     *
-     * @param clientId that asked
-     * @param requestId of the command
-     */
+    /** Starts a page in response to a command. */
     public void begin(final long clientId, final long requestId) {
         leases.wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .requestId(requestId)
@@ -64,11 +59,10 @@ public final class PagePublisher implements LeaseVisitor {
     }
 
     /**
-     * Sends the page that was begun.
+     * Completes and sends the page.
      *
-     * @param session to the client
-     * @param last name behind which the next page begins; null if this is the last one
-     * @return false if the session did not take it
+     * @param last the name after which the next page starts, or null if this is the last page
+     * @return false if the session did not accept it
      */
     public boolean end(final ClientSession session, final DirectBuffer last) {
         page.resetCountToIndex();

@@ -10,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 
 /**
- * Turns the fields of an operator's command, whose shape was checked, into what the law takes. Whatever is no rule stays
- * none: the law refuses it.
+ * Decodes the access commands, whose lengths have been checked. Invalid values become an invalid rule, which the access
+ * table then refuses.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 final class AccessAdapter {
-    /** A prefix that no name begins with. */
+    /** Replaces a prefix that is not a valid name, and is itself invalid. */
     private static final String NO_PREFIX = "\0";
 
     private final ChangeAccessDecoder change = new ChangeAccessDecoder();
@@ -35,7 +35,7 @@ final class AccessAdapter {
         return describe.wrap(buffer, block, header.blockLength(), header.version());
     }
 
-    /** The change that was wrapped last, with the rule that its texts make. */
+    /** Decodes the change that was last wrapped, with a rule for the given principal and prefix. */
     AccessChange withRule(
             final DirectBuffer buffer,
             final int principalOffset,
@@ -44,7 +44,7 @@ final class AccessAdapter {
             final int prefixLength) {
         final byte[] principal = new byte[principalLength];
         buffer.getBytes(principalOffset, principal);
-        final boolean isChange = change.allowed() <= 1; // Any other number is none: so is a rule without rights.
+        final boolean isChange = change.allowed() <= 1; // Otherwise the rule gets no rights, and so is invalid.
         return new AccessChange(
                 change.clientId(),
                 change.requestId(),

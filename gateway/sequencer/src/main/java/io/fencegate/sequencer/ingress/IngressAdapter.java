@@ -32,18 +32,17 @@ import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes what clients send, trusting no byte of it: whatever comes in is in the log, and would be thrown at every node
- * again and again.
- *
+ * Validates and decodes client commands. No input may cause an exception: it is already in the log, so it would stop
+ * every node on every replay.
  * <pre>
- *   0          8                  8 + block
- *  +----------+------------------+----------------------+ - - - +
- *  |  header  | block, one length| length (u16) | name  |       |   nothing may follow the last name
- *  |          | for each template|              |       |       |
- *  +----------+------------------+----------------------+ - - - +
+ *   0          8                   8 + block
+ *  +----------+-------------------+--------------+-------+
+ *  |  header  | block, of a fixed | length (u16) | name  |   nothing may follow the last name
+ *  |          | length by template|              |       |
+ *  +----------+-------------------+--------------+-------+
  * </pre>
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class IngressAdapter {
     private static final int NAME_LENGTH_BYTES = NameEncodingDecoder.varDataEncodingOffset();
@@ -71,33 +70,22 @@ public final class IngressAdapter {
     private final LeaseCommand command = new LeaseCommand();
     private final AccessAdapter access = new AccessAdapter(header);
 
-    /**
-     * Builds an adapter.
-     *
-     * @param handler of the commands
-     */
+    /** Creates an adapter that accepts every wire version that this release knows. */
     public IngressAdapter(final LeaseCommandHandler handler) {
         this(handler, () -> WireLimits.PROTOCOL_VERSION);
     }
 
     /**
-     * An adapter that refuses newer commands, as older members do, until all members can apply them.
+     * Creates an adapter that refuses newer commands, as older members do, until all members can apply them.
      *
-     * @param handler of the commands
-     * @param versionMax the newest wire version that the cluster's feature level allows
+     * @param versionMax supplies the newest wire version that the cluster's feature level allows
      */
     public IngressAdapter(final LeaseCommandHandler handler, final IntSupplier versionMax) {
         this.handler = handler;
         this.versionMax = versionMax;
     }
 
-    /**
-     * Decodes one message and hands it on: each message leads to exactly one call of the handler.
-     *
-     * @param buffer holding any bytes
-     * @param offset of the message
-     * @param length of the message, 0 or more
-     */
+    /** Decodes one message, which may be any bytes or empty, and calls the handler exactly once. */
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < WireLimits.HEADER_LENGTH) {
             handler.onMalformed(0, 0);
@@ -359,7 +347,9 @@ public final class IngressAdapter {
         handler.onIdentify(identify.clientId(), identify.requestId(), Label.copyOf(buffer, label, length));
     }
 
-    /** Reads the name that ends a command; a name that is too short or too long is the law's to refuse. */
+    /**
+     * Reads the name at the end of a command, or refuses the command. The lease table checks the name's length limits.
+     */
     private boolean takeLastName(final DirectBuffer buffer, final int offset, final int end) {
         if (end - offset < NAME_LENGTH_BYTES || offset + NAME_LENGTH_BYTES + lengthAt(buffer, offset) != end) {
             handler.onMalformed(command.clientId(), command.requestId());
@@ -369,7 +359,7 @@ public final class IngressAdapter {
         return true;
     }
 
-    /** Whether the block is that of its template, and whole. If not, the command is refused. */
+    /** Returns whether the block is complete and has its template's length. If not, it refuses the command. */
     private boolean takeBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
         final boolean isWhole =
                 header.blockLength() == actingLength(blockLength) && end - block >= header.blockLength();
@@ -379,7 +369,7 @@ public final class IngressAdapter {
         return isWhole;
     }
 
-    /** The same for a command without a name, which ends with its block. */
+    /** Like {@link #takeBlock}, for a command that has no name and so must end with its block. */
     private boolean takeOnlyBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
         final boolean isWhole =
                 header.blockLength() == actingLength(blockLength) && end - block == header.blockLength();
@@ -389,7 +379,7 @@ public final class IngressAdapter {
         return isWhole;
     }
 
-    /** Commands of every version begin with client and request: so a newer client hears what it asked in vain. */
+    /** Commands of every version start with the client and request IDs, so a newer client can match the refusal. */
     private void refuse(final DirectBuffer buffer, final int block, final int end) {
         if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && end - block >= SENDER_LENGTH) {
             handler.onMalformed(
@@ -413,7 +403,7 @@ public final class IngressAdapter {
         return buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
     }
 
-    /** The block length of the current message in the version that its header names. */
+    /** Returns the current message's block length for the version in its header. */
     private int actingLength(final int newestLength) {
         return SchemaHistory.WIRE.blockLength(header.templateId(), header.version(), newestLength);
     }

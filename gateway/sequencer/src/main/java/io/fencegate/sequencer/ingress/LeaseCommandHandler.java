@@ -8,87 +8,48 @@ import io.fencegate.sequencer.charter.KeyChange;
 import org.agrona.DirectBuffer;
 
 /**
- * What the sequencer may be asked. Commands and buffers are borrowed for the call; the values are as the client sent
- * them, and only their shape has been checked.
+ * Receives decoded client commands. Commands and buffers are valid only during the call. Only the framing has been
+ * validated; the values are as the client sent them.
  *
- * <p>Called by the service container's thread.
+ * <p>Called by the service thread.
  */
 public interface LeaseCommandHandler {
-    /**
-     * A client asks for a lease.
-     *
-     * @param command with TTL and wait
-     */
+    /** Requests a lease. The command has a TTL and a wait time. */
     void onAcquire(LeaseCommand command);
 
-    /**
-     * A client prolongs a lease.
-     *
-     * @param command with token and TTL
-     */
+    /** Extends a lease. The command has a token and a TTL. */
     void onRenew(LeaseCommand command);
 
-    /**
-     * A client ends a lease.
-     *
-     * @param command with token
-     */
+    /** Ends the client's own lease. The command has a token. */
     void onRelease(LeaseCommand command);
 
-    /**
-     * A client ends a wait.
-     *
-     * @param command with the requestId of the acquire
-     */
+    /** Cancels a wait. The command has the request ID of the acquire. */
     void onCancelWait(LeaseCommand command);
 
-    /**
-     * An operator ends a lease.
-     *
-     * @param command with token
-     */
+    /** Ends a lease on an operator's behalf. The command has a token. */
     void onRevoke(LeaseCommand command);
 
     /**
-     * A client shows that tokens were issued which are not below the next one, or an operator says so.
-     *
-     * @param command with token, and with name, provenClientId and proof; or without these: an operator's word
+     * Raises the token floor above the command's token. A client also gives a name, a proven client ID and a gateway's
+     * proof that the token was issued. An operator gives none of these.
      */
     void onRaiseFloor(LeaseCommand command);
 
-    /**
-     * A client asks who holds a resource.
-     *
-     * @param command with nothing but the name
-     */
+    /** Requests a resource's holder. The command has only a name. */
     void onDescribe(LeaseCommand command);
 
-    /**
-     * A client asks to be told of leases.
-     *
-     * @param command with a prefix for a name
-     */
+    /** Subscribes to lease events. The command's name is a prefix. */
     void onWatch(LeaseCommand command);
 
-    /**
-     * A client ends a watch.
-     *
-     * @param clientId that watches
-     * @param requestId of the command
-     * @param watchRequestId of the watch
-     */
+    /** Ends the watch that {@code watchRequestId} identifies. */
     void onUnwatch(long clientId, long requestId, long watchRequestId);
 
     /**
-     * A client asks for a page of the live leases.
+     * Requests a page of live leases.
      *
-     * @param clientId that asks
-     * @param requestId of the command
-     * @param buffer holding prefix and name
-     * @param prefixOffset of the prefix of all names asked for
-     * @param prefixLength in bytes, 0 to 128
-     * @param afterOffset of the name behind which the page begins
-     * @param afterLength in bytes, 0 to 128
+     * @param buffer holds the prefix and the name, each 0 to 128 bytes long
+     * @param prefixOffset the offset of the prefix that the listed names must have
+     * @param afterOffset the offset of the name after which the page starts
      */
     void onListLeases(
             long clientId,
@@ -99,66 +60,29 @@ public interface LeaseCommandHandler {
             int afterOffset,
             int afterLength);
 
-    /**
-     * An operator changes the live keys.
-     *
-     * @param change that is asked for
-     */
+    /** Adds or retires a seal key on an operator's behalf. */
     void onChangeKey(KeyChange change);
 
-    /**
-     * A client asks which keys are live.
-     *
-     * @param clientId that asks
-     * @param requestId of the command
-     */
+    /** Requests the fingerprints of the live keys. */
     void onDescribeKeys(long clientId, long requestId);
 
-    /**
-     * An operator gives rights, or takes them.
-     *
-     * @param change as it came; its rule may be none
-     */
+    /** Grants or removes rights on an operator's behalf. The change's rule may be invalid. */
     void onChangeAccess(AccessChange change);
 
-    /**
-     * An operator asks for a page of the rules.
-     *
-     * @param clientId that asks
-     * @param requestId of the command
-     * @param from place of the first rule; any number
-     */
+    /** Requests a page of access rules. {@code from} is the index of the first rule, and may be out of range. */
     void onDescribeAccess(long clientId, long requestId, int from);
 
-    /**
-     * An operator sets the limits of the lease table.
-     *
-     * @param change as it came; its values may be any numbers
-     */
+    /** Sets the lease table's limits on an operator's behalf. The values may be out of range. */
     void onChangeLimits(LimitChange change);
 
-    /**
-     * A client asks for the limits of the lease table.
-     *
-     * @param clientId that asks
-     * @param requestId of the command
-     */
+    /** Requests the lease table's limits. */
     void onDescribeLimits(long clientId, long requestId);
 
-    /**
-     * Somebody sent bytes that are no command.
-     *
-     * @param clientId that sent them, 0 where it could not be read
-     * @param requestId of the command, 0 where it could not be read
-     */
+    /** Reports a message that is not a valid command. The IDs are 0 if they could not be read. */
     void onMalformed(long clientId, long requestId);
 
     /**
-     * A session names its client. By default this is refused, as in the first release.
-     *
-     * @param clientId that the label names
-     * @param requestId to return in a refusal
-     * @param label may be empty
+     * Sets the label, which may be empty, of a session's client. By default this is refused, as in the first release.
      */
     default void onIdentify(final long clientId, final long requestId, final Label label) {
         onMalformed(clientId, requestId);

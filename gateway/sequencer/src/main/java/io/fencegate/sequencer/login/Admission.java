@@ -37,7 +37,7 @@ public record Admission(int sessionsMax, Credentials credentials, Principal oper
      * @throws IllegalArgumentException if the session limit is out of range or a named operator has no credentials
      */
     public Admission {
-        // Validates.
+        // The internal type validates the values.
         new LoginConfig(sessionsMax, credentials, operator);
     }
 

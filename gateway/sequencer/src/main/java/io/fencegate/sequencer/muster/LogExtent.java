@@ -1,20 +1,20 @@
 package io.fencegate.sequencer.muster;
 
 /**
- * What a node has of the cluster's log. All values are positions in it, in bytes, or {@link #NONE}.
+ * The extent of a node's log and snapshots. All values are log positions in bytes, or {@link #NONE}.
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  *
- * @param start from which its log is there; what is below has been purged
- * @param end to which it has recorded the log, committed or not
- * @param committed what it knows to be committed
- * @param snapshotNewest of its newest snapshot
- * @param snapshotSecond of the snapshot before that
+ * @param start the start of the log; earlier entries have been purged
+ * @param end the end of the recorded log, committed or not
+ * @param committed the commit position that the node knows of
+ * @param snapshotNewest the position of the newest snapshot
+ * @param snapshotSecond the position of the second-newest snapshot
  */
 public record LogExtent(long start, long end, long committed, long snapshotNewest, long snapshotSecond) {
-    /** Where there is none. */
+    /** The value of a position that does not exist. */
     public static final long NONE = -1;
 
-    /** Nothing at all. */
+    /** The extent of a node without a log or snapshots. */
     public static final LogExtent NOTHING = new LogExtent(NONE, NONE, NONE, NONE, NONE);
 }

@@ -8,10 +8,10 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.sequencer.egress.AccessPublisher;
 
 /**
- * The way of an operator's command about who may do what. Where rights are taken, every watch has a gap from then on: its
- * watcher must watch anew, and is asked then whether it may.
+ * Handles the commands that read and change access rules. Removing a right drops every watch, so each watcher must
+ * watch again and is authorized again.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 final class AccessFlow {
     private final AccessPublisher egress = new AccessPublisher();

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Brings each answer of the lease table to the session of its client: the one whose command is being answered, or the
- * one in which the client was heard last. Counts what was refused and what could not be sent.
+ * Sends each response of the lease table to its client. The sender of the current command is reached through that
+ * command's session, and any other client through its latest one. Counts refusals and failed sends.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 final class AnswerRouter implements LeaseAnswers {
     private final ClientRoutes routes;
@@ -49,35 +49,34 @@ final class AnswerRouter implements LeaseAnswers {
         this.counters = counters;
     }
 
-    /** The node starts. */
     void onStart(final Cluster startedCluster) {
         cluster = startedCluster;
     }
 
-    /** A client asks, in this session, until it was answered. */
+    /** Records the sender of the current command. Its responses use this session until {@link #onAnswered}. */
     void onAsked(final ClientSession session, final long clientId) {
         routes.onCommand(clientId, session.id());
         asking = session;
         askingClientId = clientId;
     }
 
-    /** Nobody asks any more. */
+    /** Ends the current command. */
     void onAnswered() {
         asking = null;
     }
 
-    /** What came in this session is refused, whoever its client is. */
+    /** Sends a refusal to the given session, regardless of the client's route. */
     void onRefused(final ClientSession session, final long clientId, final long requestId, final LeaseVerdict verdict) {
         counters.onRefused(verdict);
         onSent(egress.onRefused(session, clientId, requestId, verdict, 0, 0, LeaseEnd.UNKNOWN));
     }
 
-    /** An answer left, or did not. */
+    /** Counts the result of a send. */
     void onSent(final boolean isSent) {
         counters.onSent(isSent);
     }
 
-    /** A client asked which keys are live, or has changed them. */
+    /** Sends the live keys, in response to a query or a change. */
     void onKeys(final ClientSession session, final long clientId, final long requestId, final LiveKeys live) {
         counters.onSent(keys.onKeys(session, clientId, requestId, live));
     }

@@ -8,8 +8,8 @@ import io.fencegate.sequencer.egress.IdentityPublisher;
 import java.util.function.Supplier;
 
 /**
- * Sends a holder's identity ahead of a response that names it, but only in sessions that sent {@code Identify}. Called by
- * the service container's thread.
+ * Sends a holder's identity ahead of a response that names it, but only in sessions that sent {@code Identify}. Runs on
+ * the service thread.
  */
 final class IdentityRouter {
     private final IdentityPublisher egress = new IdentityPublisher();
@@ -22,12 +22,12 @@ final class IdentityRouter {
     }
 
     /**
-     * Sends the identity, if there is one and the session asked for it.
+     * Sends the identity, if there is one and the session requested identities.
      *
-     * @param session that gets the response, or null
+     * @param session the session that gets the response, or null
      * @param holder the client ID in the response
      * @param token the holder's token; 0 if the response names no holder
-     * @return false if the session did not take it; the response must then be dropped too, so that it is repeated whole
+     * @return false if the session did not accept it; the response must then be dropped too, so that a retry gets both
      */
     boolean announce(final ClientSession session, final long holder, final long token) {
         if (token == 0 || session == null || !sessions.isIdentified(session.id())) {

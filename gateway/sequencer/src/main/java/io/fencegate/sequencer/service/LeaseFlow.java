@@ -18,15 +18,17 @@ import io.fencegate.sequencer.ingress.LeaseCommandHandler;
 import org.agrona.DirectBuffer;
 
 /**
- * The way of a command through the sequencer: what is over ends, the law decides, the answer leaves.
+ * Processes each decoded command. For a lease command, it checks that the sender may act for the client, expires a few
+ * overdue leases and waits, and applies the command to the lease table, which responds through the
+ * {@link AnswerRouter}.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 final class LeaseFlow implements LeaseCommandHandler {
-    /** Work that a command does before its own turn: it ends one thing at least, however many are told of that. */
+    /** The budget for expiries and their watch notifications before each command. One expiry may exceed it. */
     private static final int SWEEP_PER_COMMAND = 4;
 
-    /** Leases that one page looks at: those that are over and not swept yet may be a million. */
+    /** The maximum number of leases examined for one page. A million may have expired but not yet been removed. */
     private static final int LOOKS_PER_PAGE = 1000;
 
     private final LeaseTable table;
@@ -64,7 +66,7 @@ final class LeaseFlow implements LeaseCommandHandler {
         lists = new ListFlow(table, identities);
     }
 
-    /** Says in which session, from whom, when, and at the end of what part of the log the next command came. */
+    /** Sets the session, principal, log time and end position of the next command. */
     void at(
             final ClientSession commandSession,
             final Principal commandPrincipal,
@@ -220,7 +222,7 @@ final class LeaseFlow implements LeaseCommandHandler {
         }
     }
 
-    /** Accepted at every feature level and before bootstrap. It must change nothing that an older member also keeps. */
+    /** Accepted at every feature level and before bootstrap. It must not change state that an older member also has. */
     @Override
     public void onIdentify(final long clientId, final long requestId, final Label label) {
         labels.put(session.id(), clientId, label);
@@ -231,7 +233,7 @@ final class LeaseFlow implements LeaseCommandHandler {
         answers.onRefused(session, clientId, requestId, LeaseVerdict.MALFORMED);
     }
 
-    /** Lets a command have its turn, unless it was refused before it came to the table. */
+    /** Prepares a command for the lease table. Returns false if it has been refused instead. */
     private boolean begin(final LeaseCommand command) {
         command.by(principal).label(labels.labelOf(session.id(), command.clientId()));
         return begin(command.clientId(), command.requestId());
@@ -247,8 +249,8 @@ final class LeaseFlow implements LeaseCommandHandler {
     }
 
     /**
-     * Nobody knows by which limits commands are decided, before the cluster is founded. Nobody speaks for another's client,
-     * and nothing that is meant for it goes into this session.
+     * Refuses a command before bootstrap, when the limits are not yet agreed. Also refuses a client ID that belongs to
+     * another principal, before that client's responses could be routed to this session.
      */
     private boolean isAdmitted(final long clientId, final long requestId) {
         if (!founding.isFounded()) {

@@ -7,7 +7,7 @@ import io.fencegate.core.lease.command.LeaseVisitor;
 import io.fencegate.sequencer.egress.PagePublisher;
 import org.agrona.DirectBuffer;
 
-/** Sends a page of leases after the identities of its holders. Called by the service container's thread. */
+/** Sends a page of leases, preceded by the identities of its holders. Runs on the service thread. */
 final class ListFlow implements LeaseVisitor {
     private final PagePublisher pages = new PagePublisher();
     private final LeaseTable table;
@@ -22,7 +22,7 @@ final class ListFlow implements LeaseVisitor {
         this.identities = identities;
     }
 
-    /** Returns false if the session did not take the page or one of its identities. */
+    /** Returns false if the session did not accept the page or one of its identities. */
     boolean send(
             final ClientSession to,
             final long clientId,

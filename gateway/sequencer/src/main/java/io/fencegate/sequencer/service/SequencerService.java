@@ -39,14 +39,14 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * The replicated state machine: the law of the leases, driven by the cluster's log. Everything here comes from the log,
- * so that every node arrives at the same state; what differs from node to node (who leads, whether an answer could be
- * sent) decides nothing.
+ * The replicated state machine: applies the cluster's log to the lease table. All state comes from the log, so every
+ * node reaches the same state. What differs between nodes, such as the role or whether a response could be sent, never
+ * affects it.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class SequencerService implements ClusteredService, SnapshotHandler {
-    /** Ends of leases and waits, and watches told of them, after which a tick leaves the rest to the next one. */
+    /** The budget of one tick for expiries and their watch notifications. The rest is left to the next tick. */
     static final int WORK_PER_TICK = 1000;
 
     private final SequencerCounters counters;
@@ -74,12 +74,11 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private int restoredFeatureLevel = FeatureLevel.INITIAL;
 
     /**
-     * An empty sequencer.
+     * Creates a sequencer with empty state.
      *
-     * @param charter of this node, the same on every node
-     * @param keyFile of the keys that this node has
-     * @param counters of this node
-     * @param mirror that shows them to other processes
+     * @param charter the bootstrap configuration, identical on every node
+     * @param keyFile the source of this node's seal keys
+     * @param mirror publishes the counters to other processes
      */
     public SequencerService(
             final Charter charter,
@@ -151,7 +150,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             final Header header) {
         final long logTimeMs = advance(timestamp);
         if (session == null) {
-            // Logged by FeatureLevel, for older releases only.
+            // FeatureLevel logs this message only to stop older releases.
             return;
         }
         flow.at(session, principals.of(session), logTimeMs, cluster.logPosition());
@@ -222,7 +221,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onWhole() {
-        // Not before: a digest that was altered is damage, and not another cluster's.
+        // Only after the CRC check, so that a corrupt digest is reported as damage and not as a configuration mismatch.
         founding.restore(restoredFounded, restoredDigest);
         keys.restore(restoredKeys);
         features.raise(restoredFeatureLevel);
@@ -250,7 +249,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
-        // Who leads decides nothing here but who logs.
+        // The role only selects which node logs notices.
         isLeader = newRole == Cluster.Role.LEADER;
         notices.accept("changed its role: role=" + newRole);
     }
@@ -264,14 +263,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onTerminate(final Cluster terminatedCluster) {
-        // Nothing is open.
+        // The service holds no resources.
     }
 
     /**
-     * Applies the log's request for a snapshot. Below {@link FeatureLevel#HOLDER_LABELS} a snapshot cannot store labels,
-     * so every node drops them here, and stays equal to one that restarts from this snapshot.
-     *
-     * @param sink takes the records of the snapshot
+     * Takes the snapshot that the log requests. Below {@link FeatureLevel#HOLDER_LABELS} a snapshot cannot store
+     * labels, so every node drops them here, and stays equal to one that restarts from this snapshot.
      */
     public void takeSnapshot(final RecordSink sink) {
         if (features.level() < FeatureLevel.HOLDER_LABELS) {
@@ -281,11 +278,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         tell(sink);
     }
 
-    /**
-     * Tells the whole state, as a snapshot has it.
-     *
-     * @param sink takes the records of the snapshot
-     */
+    /** Writes the whole state as snapshot records, without changing it. */
     public void tell(final RecordSink sink) {
         final SnapshotPublisher snapshot = new SnapshotPublisher(sink);
         snapshot.begin(cluster.logPosition(), timer.timerId(), timer.isRunning());
@@ -303,16 +296,12 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         snapshot.end();
     }
 
-    /**
-     * Takes over a whole state, before the first callback.
-     *
-     * @return takes the records of a snapshot
-     */
+    /** Returns an adapter that restores the state from snapshot records. Use it before any log entry is applied. */
     public SnapshotAdapter restorer() {
         return new SnapshotAdapter(this, state().restorer());
     }
 
-    /** Every entry of the log moves the clock. */
+    /** Advances log time, as every log entry must, and returns it. */
     private long advance(final long timestamp) {
         counters.onApplied(cluster.logPosition());
         return clock.advance(tokens.leadershipTermId(), timestamp);
@@ -345,7 +334,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
      */
     public void notices(final Consumer<String> listener) {
         notices = listener;
-        // A follower, and a node that replays its log, would repeat the line.
+        // Otherwise followers, and a node that replays its log, would repeat the notice.
         answers.notices(notice -> {
             if (isLeader) {
                 listener.accept(notice);

@@ -5,8 +5,8 @@ import io.fencegate.sequencer.snapshot.SnapshotPublisher;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The last {@code Identify} of each open session. Its label reaches the lease table only with a command of that client, so
- * it passes the command's checks of ownership and limits. Called by the service container's thread.
+ * The last {@code Identify} of each open session. Its label reaches the lease table only with a command of that client,
+ * so it passes the command's checks of ownership and limits. Runs on the service thread.
  */
 final class SessionLabels {
     private final Long2ObjectHashMap<Entry> bySession = new Long2ObjectHashMap<>();

@@ -7,15 +7,14 @@ import io.fencegate.core.access.Principal;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Who is in which session, as the log says where it opens. The first session in which the leader names an operator makes
- * the first rule.
+ * Maps each session to the principal that the log recorded when it opened. The first session in which the leader names
+ * an operator also creates the first access rule.
  *
- * <p>Called by the service container's thread.
+ * <p>Runs on the service thread.
  */
 final class SessionPrincipals {
     private final Long2ObjectHashMap<Principal> bySession = new Long2ObjectHashMap<>();
 
-    /** A session opened. */
     void onOpen(final ClientSession session, final AccessTable access) {
         final SessionPrincipal known = SessionPrincipal.decode(session.encodedPrincipal());
         bySession.put(session.id(), known.principal());
@@ -24,12 +23,11 @@ final class SessionPrincipals {
         }
     }
 
-    /** A session closed. */
     void onClose(final ClientSession session) {
         bySession.remove(session.id());
     }
 
-    /** Who is in a session; those that a snapshot carries on are read where they are met first. */
+    /** Returns a session's principal. For a session restored from a snapshot, it is decoded on first use. */
     Principal of(final ClientSession session) {
         final Principal known = bySession.get(session.id());
         if (known != null) {

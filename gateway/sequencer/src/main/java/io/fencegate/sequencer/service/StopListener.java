@@ -40,6 +40,6 @@ public interface StopListener {
      * @param fact a one-line, human-readable message
      */
     default void onProgress(final int memberId, final String fact) {
-        // Who only wants to know of the end may leave this out.
+        // Progress is optional.
     }
 }

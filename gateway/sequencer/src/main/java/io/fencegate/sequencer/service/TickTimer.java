@@ -3,11 +3,11 @@ package io.fencegate.sequencer.service;
 import io.aeron.cluster.service.Cluster;
 
 /**
- * The one timer of the lease table: while there is something that can expire, or somebody watches, it fires once a
- * tick, and only as a hint to look; sooner, where a tick left work over. Its ids only rise and are in the snapshot; a
- * timer with another id than the last one scheduled is one that a leader change left behind, and is ignored.
+ * The lease table's only timer. While any lease, wait or watch exists, it fires once per tick to trigger a check for
+ * expiries, or sooner if a tick left work undone. Its IDs only increase and are stored in snapshots. A timer other than
+ * the last one scheduled is left over from a leader change, and is ignored.
  *
- * <p>Its state comes from the log alone. Called by the service container's thread.
+ * <p>Its state comes only from the log, and all timestamps are those of log entries. Runs on the service thread.
  */
 public final class TickTimer {
     private static final long HURRY_MS = 1;
@@ -16,55 +16,31 @@ public final class TickTimer {
     private long timerId;
     private boolean isRunning;
 
-    /**
-     * A timer that does not run.
-     *
-     * @param tickMs between two ticks
-     */
+    /** Creates a stopped timer with the given tick interval. */
     public TickTimer(final long tickMs) {
         this.tickMs = tickMs;
     }
 
-    /**
-     * Lets the timer run if it does not.
-     *
-     * @param cluster that fires it
-     * @param timestamp of the log
-     */
+    /** Schedules the next tick, unless one is already scheduled. */
     public void start(final Cluster cluster, final long timestamp) {
         if (!isRunning) {
             schedule(cluster, timestamp + tickMs);
         }
     }
 
-    /**
-     * Lets the timer fire as soon as it can: there is more to do than one tick may. What comes meanwhile has its turn.
-     *
-     * @param cluster that fires it
-     * @param timestamp of the log
-     */
+    /** Schedules the next tick as soon as possible, to continue unfinished work. Commands are applied in between. */
     public void hurry(final Cluster cluster, final long timestamp) {
         schedule(cluster, timestamp + HURRY_MS);
     }
 
-    /**
-     * A term began. What the leader before scheduled may be lost or come late: schedules anew.
-     *
-     * @param cluster that fires it
-     * @param timestamp of the log
-     */
+    /** Reschedules a running timer, because the previous leader's may be lost or late. */
     public void onNewTerm(final Cluster cluster, final long timestamp) {
         if (isRunning) {
             schedule(cluster, timestamp + tickMs);
         }
     }
 
-    /**
-     * A timer fired.
-     *
-     * @param firedId of the timer
-     * @return whether it is the last one scheduled, which is not running any more
-     */
+    /** Returns whether a fired timer is the last one scheduled. If so, the timer is now stopped. */
     public boolean onFired(final long firedId) {
         if (!isRunning || firedId != timerId) {
             return false;
@@ -73,22 +49,17 @@ public final class TickTimer {
         return true;
     }
 
-    /** The last id used. @return 0 or more */
+    /** Returns the last timer ID used, or 0 before the first. */
     public long timerId() {
         return timerId;
     }
 
-    /** Whether a timer is scheduled. @return true from its start until it fires */
+    /** Returns whether a timer is scheduled and has not yet fired. */
     public boolean isRunning() {
         return isRunning;
     }
 
-    /**
-     * Goes on as a snapshot says. What was scheduled is in the cluster's own snapshot.
-     *
-     * @param lastTimerId the last id used
-     * @param wasRunning whether a timer was scheduled
-     */
+    /** Restores the state from a snapshot. The scheduled timer itself is in the consensus module's snapshot. */
     public void restore(final long lastTimerId, final boolean wasRunning) {
         timerId = lastTimerId;
         isRunning = wasRunning;

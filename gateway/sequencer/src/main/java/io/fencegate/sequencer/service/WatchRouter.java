@@ -12,21 +12,22 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Brings events to those who watch. A watcher that does not take one has a gap from then on: it is told so once, as soon
- * as its session takes that, and nothing else until it watches anew. So a slow watcher costs a few offers, and slows
- * nobody. Since a new leader can not know what the one before it has sent, every watch has a gap when a term begins.
+ * Sends lease events to watchers. If a session does not accept an event, its watch has a gap. The watcher then gets one
+ * {@code WatchDropped}, as soon as its session accepts that, and nothing more until it watches again. A slow watcher
+ * thus costs a few offers and delays no other client. Every watch has a gap at the start of a term, because a new
+ * leader cannot know what its predecessor sent.
  *
- * <p>What is remembered here is this node's own and in no snapshot: it decides nothing. Called by the service
- * container's thread.
+ * <p>This state is local to the node, is not in snapshots and does not affect replicated state. Runs on the service
+ * thread.
  */
 final class WatchRouter implements LeaseEvents {
-    /** What a watcher has been sent. */
+    /** The delivery state of a watch. */
     private enum State {
-        /** Everything since it began to watch. */
+        /** Every event since the watch started has been sent. */
         LIVE,
-        /** Not everything, and it was not told so yet. */
+        /** Events were missed, and {@code WatchDropped} has not been sent yet. */
         GAPPED,
-        /** Not everything, and it was told so. */
+        /** Events were missed, and {@code WatchDropped} has been sent. */
         TOLD
     }
 
@@ -43,22 +44,21 @@ final class WatchRouter implements LeaseEvents {
         this.counters = counters;
     }
 
-    /** The node starts. */
     void onStart(final Cluster startedCluster) {
         cluster = startedCluster;
     }
 
-    /** A term began, maybe with another leader. */
+    /** Marks every watch as having a gap, because the leader may have changed. */
     void onNewTerm() {
         feeds.clear();
     }
 
-    /** Rights were taken from somebody: who watches must watch anew, and may do so no more. */
+    /** Marks every watch as having a gap after a right was removed, so that each watcher is authorized again. */
     void onRightsTaken() {
         feeds.clear();
     }
 
-    /** Time went by: tries again to tell those that have a gap. */
+    /** Retries the pending {@code WatchDropped} messages. */
     void onTick(final LeaseTable table) {
         table.forEachWatch(ifGappedTell);
     }
@@ -117,7 +117,7 @@ final class WatchRouter implements LeaseEvents {
         return feed;
     }
 
-    /** How far a watcher was told: before anything is known, not at all. */
+    /** A watch's delivery state and the last revision sent. A watch that this node has no record of has a gap. */
     private static final class Feed {
         private State state = State.GAPPED;
         private long revision;

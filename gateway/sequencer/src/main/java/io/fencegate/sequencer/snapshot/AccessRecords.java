@@ -16,8 +16,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The records of who may do what: the count of changes with the last of them, each rule, and whose the client or watch in
- * the next record is.
+ * Encodes and decodes the three kinds of access record: the revision with the last change, a rule, and the principal
+ * that owns the client or watch in the next record.
  *
  * <p>Used by the thread that takes or loads the snapshot.
  */
@@ -31,7 +31,7 @@ final class AccessRecords {
     private final SnapshotAccessDecoder decoder = new SnapshotAccessDecoder();
     private Principal owner = Principal.ANONYMOUS;
 
-    /** Encodes the count of changes; returns the encoded length. */
+    /** Encodes the revision and the last change; returns the encoded length. */
     int changes(
             final MutableDirectBuffer buffer,
             final MessageHeaderEncoder header,
@@ -45,7 +45,7 @@ final class AccessRecords {
         return encode(buffer, header, RULE, 0, new AccessChange(0, 0, 0, false, rule));
     }
 
-    /** Encodes whose the next record is; returns the encoded length. */
+    /** Encodes the owner of the next record; returns the encoded length. */
     int principal(final MutableDirectBuffer buffer, final MessageHeaderEncoder header, final Principal principal) {
         return encode(
                 buffer,
@@ -74,7 +74,9 @@ final class AccessRecords {
         return encoder.encodedLength();
     }
 
-    /** Decodes a record whose block is there, and tells it on. */
+    /**
+     * Decodes a record whose block length has been checked. Passes it to the visitor, or keeps the owner that it names.
+     */
     void onRecord(
             final MessageHeaderDecoder header,
             final DirectBuffer buffer,
@@ -107,12 +109,12 @@ final class AccessRecords {
         }
     }
 
-    /** Whether it was said whose the next record is. */
+    /** Returns whether an owner has been read for the next record. */
     boolean hasOwner() {
         return owner.isNamed();
     }
 
-    /** Whose the record after the last one is. */
+    /** Returns and clears the owner of the current record; anonymous if none preceded it. */
     Principal takeOwner() {
         final Principal taken = owner;
         owner = Principal.ANONYMOUS;

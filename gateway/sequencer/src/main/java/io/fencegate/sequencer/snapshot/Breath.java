@@ -3,14 +3,14 @@ package io.fencegate.sequencer.snapshot;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Idles once in so many records, also where nothing makes it wait. The cluster's idle strategy is what keeps the
- * service's Aeron client alive within a callback: one that does not idle for 10 s is taken for dead by its media driver,
- * and the node ends.
+ * Calls the idle strategy at a fixed interval of records, even when there is nothing to wait for. During a callback,
+ * only the cluster's idle strategy keeps the service's Aeron client alive. After 10 s without it, the media driver
+ * times the client out and the node stops.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class Breath {
-    /** Records from one breath to the next: a few milliseconds. */
+    /** The number of records between two idle calls: a few milliseconds of work. */
     static final int RECORDS = 4096;
 
     private final IdleStrategy idleStrategy;
@@ -20,7 +20,7 @@ final class Breath {
         this.idleStrategy = idleStrategy;
     }
 
-    /** So many records went through without a wait. */
+    /** Counts processed records, and idles once the interval is reached. */
     void onRecords(final int count) {
         records += count;
         if (records >= RECORDS) {

@@ -3,18 +3,12 @@ package io.fencegate.sequencer.snapshot;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes the records of a snapshot, one after the other.
+ * Receives the records of a snapshot in order.
  *
  * <p>Called by the thread that takes the snapshot.
  */
 @FunctionalInterface
 public interface RecordSink {
-    /**
-     * Takes one record, or throws.
-     *
-     * @param buffer holding the record, borrowed for the call
-     * @param offset of the record
-     * @param length of the record in bytes, at most one fragment
-     */
+    /** Accepts one record of at most one fragment, or throws. The buffer is valid only during the call. */
     void onRecord(DirectBuffer buffer, int offset, int length);
 }

@@ -38,15 +38,15 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes one snapshot and tells it on, record by record. Whoever was told must not use it before {@link #isWhole}: a
- * record that is missing, changed or too many is known at the end.
+ * Decodes one snapshot and passes on each record. The receivers must not use the state until {@link #isWhole} is true,
+ * because a missing, changed or extra record is detected only at the end.
  *
  * <p>Used once, by the thread that loads the snapshot.
  */
 public final class SnapshotAdapter {
     private static final int NONE = 0;
 
-    /** The first records, in this order. */
+    /** The records that every snapshot starts with, in order. */
     private static final List<Integer> HEAD = List.of(
             SnapshotBeginDecoder.TEMPLATE_ID,
             SnapshotCharterDecoder.TEMPLATE_ID,
@@ -75,18 +75,13 @@ public final class SnapshotAdapter {
     private long clientIdLast;
     private int templateIdLast = NONE;
 
-    /**
-     * Builds an adapter of one snapshot.
-     *
-     * @param handler told of all but the leases
-     * @param state told of the leases
-     */
+    /** Creates an adapter that passes the lease table's state to {@code state}, and the rest to {@code handler}. */
     public SnapshotAdapter(final SnapshotHandler handler, final LeaseStateVisitor state) {
         this.handler = handler;
         this.state = state;
     }
 
-    /** Whether the last record has come, and all before it. @return true if the snapshot may be used */
+    /** Returns whether the end record has been read and verified, so that the snapshot may be used. */
     public boolean isWhole() {
         return templateIdLast == SnapshotEndDecoder.TEMPLATE_ID;
     }
@@ -94,10 +89,7 @@ public final class SnapshotAdapter {
     /**
      * Decodes the next record.
      *
-     * @param buffer holding the record
-     * @param offset of the record
-     * @param length of the record in bytes
-     * @throws SnapshotException if it is not a record that may come next
+     * @throws SnapshotException if it is invalid or out of order
      */
     public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH || length > WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX) {
@@ -150,8 +142,8 @@ public final class SnapshotAdapter {
     }
 
     /**
-     * Begin, charter, keys, clock, tokens and events come first and once; nothing follows the end; what has an owner follows
-     * its name.
+     * The records in {@link #HEAD} come first and only once, nothing follows the end record, and an owner record is
+     * followed by a client or a watch.
      */
     private void checkOrder(final int templateId) {
         final int place = HEAD.indexOf(templateId);
@@ -337,7 +329,7 @@ public final class SnapshotAdapter {
         handler.onWhole();
     }
 
-    /** Where the name begins that ends this record. */
+    /** Validates a record that ends with a name, and returns the name's offset. */
     private int nameOffset(final int blockLength, final DirectBuffer buffer, final int block, final int end) {
         checkBlock(blockLength, block, end - NAME_LENGTH_BYTES);
         final int nameOffset = block + header.blockLength() + NAME_LENGTH_BYTES;
@@ -362,7 +354,7 @@ public final class SnapshotAdapter {
         }
     }
 
-    /** The block length of the current message in the version that its header names. */
+    /** Returns the current record's block length for the version in its header. */
     private int actingLength(final int newestLength) {
         return SchemaHistory.SNAPSHOT.blockLength(header.templateId(), header.version(), newestLength);
     }

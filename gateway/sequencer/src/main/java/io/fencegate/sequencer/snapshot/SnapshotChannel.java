@@ -7,9 +7,9 @@ import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Brings records into the archive and back.
+ * Writes snapshot records to the archive and reads them back.
  *
- * <p>Used by the service container's thread.
+ * <p>Runs on the service thread.
  */
 public final class SnapshotChannel {
     private static final int FRAGMENT_LIMIT = 64;
@@ -17,11 +17,10 @@ public final class SnapshotChannel {
     private SnapshotChannel() {}
 
     /**
-     * A sink that offers each record until the archive takes it.
+     * Returns a sink that offers each record until the publication accepts it. The sink throws
+     * {@link SnapshotException} if the publication is closed, disconnected or full.
      *
-     * @param publication that the archive records
-     * @param idleStrategy of the cluster
-     * @return the sink; it throws {@link SnapshotException} where the publication is no more
+     * @param idleStrategy the cluster's idle strategy
      */
     public static RecordSink into(final ExclusivePublication publication, final IdleStrategy idleStrategy) {
         final Breath breath = new Breath(idleStrategy);
@@ -41,15 +40,13 @@ public final class SnapshotChannel {
     }
 
     /**
-     * Reads a whole snapshot.
+     * Reads a snapshot from the image of its recording.
      *
-     * @param image of the recording
-     * @param idleStrategy of the cluster
-     * @param adapter that decodes it
-     * @throws SnapshotException if it is not whole
+     * @param idleStrategy the cluster's idle strategy
+     * @throws SnapshotException if it is truncated or invalid
      */
     public static void load(final Image image, final IdleStrategy idleStrategy, final SnapshotAdapter adapter) {
-        // An image that is polled keeps what its handler throws to itself, so it is carried around it.
+        // Image.poll does not propagate its handler's exceptions, so the first is saved and rethrown.
         final RuntimeException[] failure = new RuntimeException[1];
         final FragmentHandler handler = (buffer, offset, length, header) -> {
             try {

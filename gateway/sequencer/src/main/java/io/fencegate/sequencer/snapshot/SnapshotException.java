@@ -1,9 +1,8 @@
 package io.fencegate.sequencer.snapshot;
 
 /**
- * A snapshot that is not whole, not ours, or contradicts itself. A node must not start from it.
- *
- * <p>Immutable; any thread.
+ * Thrown when a snapshot cannot be written, or is incomplete, inconsistent or of an unknown format. A node must not
+ * start from such a snapshot.
  */
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -4,52 +4,38 @@ import io.fencegate.core.lease.command.Label;
 import io.fencegate.sequencer.charter.LiveKeys;
 
 /**
- * Takes over what a snapshot tells besides the state of the leases.
+ * Receives the parts of a snapshot other than the lease table's state.
  *
  * <p>Called by the thread that loads the snapshot.
  */
 public interface SnapshotHandler {
     /**
-     * A snapshot begins.
+     * Receives the first record.
      *
-     * @param logPosition up to which it tells
-     * @param timerId last id of the tick timer
-     * @param timerIsRunning whether it was scheduled
+     * @param logPosition the log position at which the snapshot was taken
+     * @param timerId the tick timer's last ID
+     * @param timerIsRunning whether that timer was scheduled
      */
     void onBegin(long logPosition, long timerId, boolean timerIsRunning);
 
-    /**
-     * Whether the cluster was founded, and with what.
-     *
-     * @param isFounded whether commands were decided
-     * @param digest of the charter by which they were; without meaning before
-     */
+    /** Receives the bootstrap state. The configuration's digest is meaningful only if the cluster was bootstrapped. */
     void onCharter(boolean isFounded, long digest);
 
-    /**
-     * Which keys are live.
-     *
-     * @param keys as the log had them
-     */
+    /** Receives the live seal keys. */
     void onKeys(LiveKeys keys);
 
-    /**
-     * A client can be reached.
-     *
-     * @param clientId of the client
-     * @param sessionId of its cluster session
-     */
+    /** Receives a client's route to its cluster session. */
     void onRoute(long clientId, long sessionId);
 
-    /** The snapshot is whole: what it told holds from now on. */
+    /** Reports that the snapshot is complete and verified, so its contents can take effect. */
     void onWhole();
 
-    /** The cluster's feature level; not called for level 1. @param level from 2 */
+    /** Receives the cluster's feature level. Not called for level 1. */
     default void onFeatureLevel(final int level) {}
 
-    /** The label of a client; only from feature level 3. */
+    /** Receives a client's label. Called only from feature level 3. */
     default void onClientLabel(final long clientId, final Label label) {}
 
-    /** The last {@code Identify} of a session; only from feature level 3. */
+    /** Receives a session's last {@code Identify}. Called only from feature level 3. */
     default void onSessionLabel(final long sessionId, final long clientId, final Label label) {}
 }

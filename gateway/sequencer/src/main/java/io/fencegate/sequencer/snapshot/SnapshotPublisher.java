@@ -40,7 +40,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes one snapshot: {@link #begin}, {@link #charter}, {@link #keys}, the state of the leases as a visitor, the routes, {@link #end}.
+ * Encodes one snapshot. Call {@link #begin}, {@link #charter} and {@link #keys}, visit the lease state, write the
+ * routes, feature level and labels, and call {@link #end}.
  *
  * <p>Used once, by the thread that takes the snapshot.
  */
@@ -60,11 +61,6 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     private final SnapshotClientLabelEncoder clientLabel = new SnapshotClientLabelEncoder();
     private final SnapshotSessionLabelEncoder sessionLabel = new SnapshotSessionLabelEncoder();
 
-    /**
-     * Builds a publisher of one snapshot.
-     *
-     * @param sink of its records
-     */
     public SnapshotPublisher(final RecordSink sink) {
         this.sink = sink;
     }
@@ -72,9 +68,9 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     /**
      * Writes the first record.
      *
-     * @param logPosition up to which the snapshot tells
-     * @param timerId last id of the tick timer
-     * @param timerIsRunning whether it is scheduled
+     * @param logPosition the log position at which the snapshot is taken
+     * @param timerId the tick timer's last ID
+     * @param timerIsRunning whether that timer is scheduled
      */
     public void begin(final long logPosition, final long timerId, final boolean timerIsRunning) {
         final SnapshotBeginEncoder begin = new SnapshotBeginEncoder()
@@ -85,12 +81,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         put(SnapshotBeginEncoder.TEMPLATE_ID, begin.encodedLength());
     }
 
-    /**
-     * Writes the second record.
-     *
-     * @param isFounded whether commands are decided
-     * @param digest of the charter by which they are
-     */
+    /** Writes the second record: whether the cluster is bootstrapped, and the digest of its configuration. */
     public void charter(final boolean isFounded, final long digest) {
         final SnapshotCharterEncoder charter = new SnapshotCharterEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -99,7 +90,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         put(SnapshotCharterEncoder.TEMPLATE_ID, charter.encodedLength());
     }
 
-    /** Writes the cluster's feature level. @param level from 2 */
+    /** Writes the cluster's feature level, which must be at least 2. */
     public void featureLevel(final int level) {
         final SnapshotFeaturesEncoder features = new SnapshotFeaturesEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -107,11 +98,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         put(SnapshotFeaturesEncoder.TEMPLATE_ID, features.encodedLength());
     }
 
-    /**
-     * Writes the third record.
-     *
-     * @param keys that are live
-     */
+    /** Writes the third record: the live seal keys. */
     public void keys(final LiveKeys keys) {
         final List<Long> live = keys.fingerprints();
         final KeyChange last = keys.last();
@@ -277,18 +264,13 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         put(SnapshotWatchEncoder.TEMPLATE_ID, watch.encodedLength());
     }
 
-    /**
-     * Writes a route.
-     *
-     * @param clientId of the client
-     * @param sessionId of its cluster session
-     */
+    /** Writes a client's route to its cluster session. */
     public void onRoute(final long clientId, final long sessionId) {
         route.wrapAndApplyHeader(buffer, 0, header).clientId(clientId).sessionId(sessionId);
         put(SnapshotRouteEncoder.TEMPLATE_ID, route.encodedLength());
     }
 
-    /** Writes the label of a client that was written before. */
+    /** Writes the label of a client that has already been written. */
     public void onClientLabel(final long clientId, final Label label) {
         clientLabel.wrapAndApplyHeader(buffer, 0, header).clientId(clientId).putLabel(label.bytes(), 0, label.length());
         put(SnapshotClientLabelEncoder.TEMPLATE_ID, clientLabel.encodedLength());
@@ -304,7 +286,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         put(SnapshotSessionLabelEncoder.TEMPLATE_ID, sessionLabel.encodedLength());
     }
 
-    /** Writes the last record. */
+    /** Writes the last record, with the record counts and the CRC. */
     public void end() {
         final SnapshotEndEncoder end = new SnapshotEndEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -320,7 +302,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
         sink.onRecord(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + end.encodedLength());
     }
 
-    /** Whose the next record is; nothing is said where it is nobody's in particular. */
+    /** Writes the owner of the next record, unless it is anonymous. */
     private void onPrincipal(final Principal principal) {
         if (principal.isNamed()) {
             put(SnapshotAccessEncoder.TEMPLATE_ID, access.principal(buffer, header, principal));

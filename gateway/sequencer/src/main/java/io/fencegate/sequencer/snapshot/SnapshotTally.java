@@ -4,9 +4,9 @@ import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 
 /**
- * Counts the records of a snapshot by template and sums up their bytes, so that a reader can tell a whole one.
+ * Counts a snapshot's records by template and computes their CRC, so that a reader can verify the snapshot.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class SnapshotTally {
     private static final int TEMPLATE_ID_MAX = 31;
@@ -27,17 +27,15 @@ final class SnapshotTally {
         records++;
     }
 
-    /** CRC32C over all records. */
+    /** Returns the CRC-32C of all records so far. */
     long crc() {
         return crc.getValue();
     }
 
-    /** How many records there were. */
     long records() {
         return records;
     }
 
-    /** How many records of one template there were. */
     long records(final int templateId) {
         return recordsByTemplate[templateId];
     }

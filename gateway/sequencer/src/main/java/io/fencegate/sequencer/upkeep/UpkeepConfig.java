@@ -41,7 +41,7 @@ public record UpkeepConfig(long snapshotLength, long lagLengthMax, long lagMs, l
      * @throws IllegalArgumentException if a value is out of range
      */
     public UpkeepConfig {
-        // Validates.
+        // The internal type validates the values.
         new MaintenanceConfig(snapshotLength, lagLengthMax, lagMs, stuckMs, silenceMs);
     }
 
