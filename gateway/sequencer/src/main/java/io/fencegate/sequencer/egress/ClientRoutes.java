@@ -4,6 +4,7 @@ import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.Chain;
 import io.fencegate.core.lease.order.ClientIndex;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongLongConsumer;
 
 /**
  * Maps each client to the cluster session of its latest command, which is where unsolicited responses are sent. The map
@@ -71,9 +72,9 @@ public final class ClientRoutes {
      * Visits each client ID and its session ID. The order is by client ID, so it does not depend on whether the routes
      * came from the log or a snapshot.
      */
-    public void forEach(final RouteVisitor visitor) {
+    public void forEach(final LongLongConsumer visitor) {
         for (final long clientId : routes.ids()) {
-            visitor.onRoute(clientId, routes.find(clientId).sessionId);
+            visitor.accept(clientId, routes.find(clientId).sessionId);
         }
     }
 
@@ -85,18 +86,6 @@ public final class ClientRoutes {
         }
         route.sessionId = sessionId;
         ofSession.append(route);
-    }
-
-    /** Sees one route after the other. */
-    @FunctionalInterface
-    public interface RouteVisitor {
-        /**
-         * One route.
-         *
-         * @param clientId of the client
-         * @param sessionId of its cluster session
-         */
-        void onRoute(long clientId, long sessionId);
     }
 
     /** A client's route, linked into its session's list. */

@@ -3,8 +3,12 @@ package io.fencegate.sequencer.egress;
 import io.aeron.cluster.service.ClientSession;
 import io.fencegate.codecs.wire.DeniedEncoder;
 import io.fencegate.codecs.wire.DescribedEncoder;
+import io.fencegate.codecs.wire.FloorKeptEncoder;
+import io.fencegate.codecs.wire.FloorRaisedEncoder;
 import io.fencegate.codecs.wire.GrantedEncoder;
+import io.fencegate.codecs.wire.KeysEncoder;
 import io.fencegate.codecs.wire.LeaseRefusedEncoder;
+import io.fencegate.codecs.wire.LimitsEncoder;
 import io.fencegate.codecs.wire.QueuedEncoder;
 import io.fencegate.codecs.wire.ReleasedEncoder;
 import io.fencegate.codecs.wire.RenewedEncoder;
@@ -12,9 +16,13 @@ import io.fencegate.codecs.wire.RevokedEncoder;
 import io.fencegate.codecs.wire.UnwatchedEncoder;
 import io.fencegate.codecs.wire.WaitCancelledEncoder;
 import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.LiveLimits;
+import io.fencegate.sequencer.charter.LiveKeys;
+import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
@@ -38,6 +46,10 @@ public final class EgressPublisher {
     private final RevokedEncoder revoked = new RevokedEncoder();
     private final DescribedEncoder described = new DescribedEncoder();
     private final UnwatchedEncoder unwatched = new UnwatchedEncoder();
+    private final FloorRaisedEncoder floorRaised = new FloorRaisedEncoder();
+    private final FloorKeptEncoder floorKept = new FloorKeptEncoder();
+    private final KeysEncoder liveKeys = new KeysEncoder();
+    private final LimitsEncoder liveLimits = new LimitsEncoder();
 
     public EgressPublisher(final Sealer sealer) {
         this.sealer = sealer;
@@ -192,6 +204,56 @@ public final class EgressPublisher {
                 .clientId(clientId)
                 .watchRequestId(watchRequestId);
         return out.send(session, unwatched.encodedLength());
+    }
+
+    /** Sends a {@code FloorRaised} with the offset that is added to the leadership term from now on. */
+    public boolean onFloorRaised(
+            final ClientSession session, final long clientId, final long requestId, final long termOffset) {
+        floorRaised
+                .wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(requestId)
+                .clientId(clientId)
+                .termOffset(termOffset);
+        return out.send(session, floorRaised.encodedLength());
+    }
+
+    /** Sends a {@code FloorKept} with the unchanged term offset. */
+    public boolean onFloorKept(
+            final ClientSession session, final long clientId, final long requestId, final long termOffset) {
+        floorKept
+                .wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(requestId)
+                .clientId(clientId)
+                .termOffset(termOffset);
+        return out.send(session, floorKept.encodedLength());
+    }
+
+    /** Sends a {@code Keys} with the fingerprints of the live seal keys. */
+    public boolean onKeys(final ClientSession session, final long clientId, final long requestId, final LiveKeys keys) {
+        final List<Long> live = keys.fingerprints();
+        liveKeys.wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(requestId)
+                .clientId(clientId)
+                .revision(keys.revision())
+                .newest(live.isEmpty() ? 0 : live.get(0))
+                .older(live.size() < 2 ? 0 : live.get(1))
+                .retirementPosition(keys.retirementPosition())
+                .live((short) live.size());
+        return out.send(session, liveKeys.encodedLength());
+    }
+
+    /** Sends a {@code Limits} with the lease table's current limits. */
+    public boolean onLimits(
+            final ClientSession session, final long clientId, final long requestId, final LiveLimits limits) {
+        liveLimits
+                .wrapAndApplyHeader(out.buffer(), 0, out.header())
+                .requestId(requestId)
+                .clientId(clientId)
+                .revision(limits.revision());
+        for (final LeaseLimit limit : LeaseLimit.values()) {
+            liveLimits.values(limit.code() - 1, limits.now().valueOf(limit));
+        }
+        return out.send(session, liveLimits.encodedLength());
     }
 
     /**

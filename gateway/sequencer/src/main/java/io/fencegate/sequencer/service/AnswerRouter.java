@@ -6,12 +6,11 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseAnswers;
 import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.sequencer.charter.LiveKeys;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.ClientRoutes;
 import io.fencegate.sequencer.egress.EgressPublisher;
-import io.fencegate.sequencer.egress.FloorPublisher;
-import io.fencegate.sequencer.egress.KeyPublisher;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -25,8 +24,6 @@ import org.agrona.DirectBuffer;
 final class AnswerRouter implements LeaseAnswers {
     private final ClientRoutes routes;
     private final EgressPublisher egress;
-    private final FloorPublisher floors;
-    private final KeyPublisher keys;
     private final IdentityRouter identities;
     private final SequencerCounters counters;
     private Cluster cluster;
@@ -37,14 +34,10 @@ final class AnswerRouter implements LeaseAnswers {
     AnswerRouter(
             final ClientRoutes routes,
             final EgressPublisher egress,
-            final FloorPublisher floors,
-            final KeyPublisher keys,
             final IdentityRouter identities,
             final SequencerCounters counters) {
         this.routes = routes;
         this.egress = egress;
-        this.floors = floors;
-        this.keys = keys;
         this.identities = identities;
         this.counters = counters;
     }
@@ -78,7 +71,12 @@ final class AnswerRouter implements LeaseAnswers {
 
     /** Sends the live keys, in response to a query or a change. */
     void onKeys(final ClientSession session, final long clientId, final long requestId, final LiveKeys live) {
-        counters.onSent(keys.onKeys(session, clientId, requestId, live));
+        counters.onSent(egress.onKeys(session, clientId, requestId, live));
+    }
+
+    /** Sends the lease table's limits, in response to a query or a change. */
+    void onLimits(final ClientSession session, final long clientId, final long requestId, final LiveLimits limits) {
+        counters.onSent(egress.onLimits(session, clientId, requestId, limits));
     }
 
     @Override
@@ -162,8 +160,8 @@ final class AnswerRouter implements LeaseAnswers {
         final ClientSession session = sessionOf(clientId);
         counters.onSent(
                 isRaised
-                        ? floors.onRaised(session, clientId, requestId, termOffset)
-                        : floors.onKept(session, clientId, requestId, termOffset));
+                        ? egress.onFloorRaised(session, clientId, requestId, termOffset)
+                        : egress.onFloorKept(session, clientId, requestId, termOffset));
     }
 
     @Override

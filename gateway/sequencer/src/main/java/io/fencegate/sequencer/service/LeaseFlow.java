@@ -5,7 +5,10 @@ import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.lease.LeaseTable;
+import io.fencegate.core.lease.command.CommandKind;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LeasePage;
@@ -33,11 +36,9 @@ final class LeaseFlow implements LeaseCommandHandler {
 
     private final LeaseTable table;
     private final AccessFlow access;
-    private final LimitFlow limits;
     private final AnswerRouter answers;
     private final ListFlow lists;
     private final SessionLabels labels;
-    private final ProofJudge proofs;
     private final Founding founding;
     private final KeyKeeper keys;
     private final LeasePage page = new LeasePage();
@@ -57,12 +58,10 @@ final class LeaseFlow implements LeaseCommandHandler {
             final IdentityRouter identities) {
         this.table = table;
         this.access = access;
-        limits = new LimitFlow(table, answers);
         this.answers = answers;
         this.founding = founding;
         this.keys = keys;
         this.labels = labels;
-        proofs = new ProofJudge(keys.sealer());
         lists = new ListFlow(table, identities);
     }
 
@@ -121,7 +120,10 @@ final class LeaseFlow implements LeaseCommandHandler {
     @Override
     public void onRaiseFloor(final LeaseCommand command) {
         if (begin(command)) {
-            table.raiseFloor(ProofJudge.kindOf(command), command, proofs.believes(command), logTimeMs);
+            // Only an operator's command names no resource. It needs the operator's rights instead of a proof.
+            final boolean isOperatorCommand = command.nameLength() == 0;
+            final CommandKind kind = isOperatorCommand ? CommandKind.SET_FLOOR : CommandKind.RAISE_FLOOR;
+            table.raiseFloor(kind, command, isOperatorCommand || hasValidProof(command), logTimeMs);
             answers.onAnswered();
         }
     }
@@ -211,14 +213,20 @@ final class LeaseFlow implements LeaseCommandHandler {
     @Override
     public void onChangeLimits(final LimitChange change) {
         if (isAdmitted(change.clientId(), change.requestId())) {
-            limits.change(change, session, principal);
+            final LeaseVerdict refusal =
+                    table.access().mayOperate(principal) ? table.limits().change(change) : LeaseVerdict.NOT_ALLOWED;
+            if (refusal == null) {
+                answers.onLimits(session, change.clientId(), change.requestId(), table.limits());
+            } else {
+                answers.onRefused(session, change.clientId(), change.requestId(), refusal);
+            }
         }
     }
 
     @Override
     public void onDescribeLimits(final long clientId, final long requestId) {
         if (isAdmitted(clientId, requestId)) {
-            limits.describe(clientId, requestId, session);
+            answers.onLimits(session, clientId, requestId, table.limits());
         }
     }
 
@@ -231,6 +239,19 @@ final class LeaseFlow implements LeaseCommandHandler {
     @Override
     public void onMalformed(final long clientId, final long requestId) {
         answers.onRefused(session, clientId, requestId, LeaseVerdict.MALFORMED);
+    }
+
+    /** Verifies a gateway's proof that it opened the command's token. Without a live key, no proof is valid. */
+    private boolean hasValidProof(final LeaseCommand command) {
+        final Sealer sealer = keys.sealer();
+        return command.nameLength() <= ResourceName.LENGTH_MAX
+                && sealer.proves(
+                        command.proof(),
+                        command.token(),
+                        command.provenClientId(),
+                        command.nameBuffer(),
+                        command.nameOffset(),
+                        command.nameLength());
     }
 
     /** Prepares a command for the lease table. Returns false if it has been refused instead. */

@@ -26,8 +26,6 @@ import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.ClientRoutes;
 import io.fencegate.sequencer.egress.EgressPublisher;
 import io.fencegate.sequencer.egress.EventPublisher;
-import io.fencegate.sequencer.egress.FloorPublisher;
-import io.fencegate.sequencer.egress.KeyPublisher;
 import io.fencegate.sequencer.ingress.IngressAdapter;
 import io.fencegate.sequencer.snapshot.RecordSink;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
@@ -95,7 +93,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         routes = new ClientRoutes(limits);
         final EgressPublisher egress = new EgressPublisher(keys.sealer());
         final IdentityRouter identities = new IdentityRouter(labels, this::holders);
-        answers = new AnswerRouter(routes, egress, new FloorPublisher(), new KeyPublisher(), identities, counters);
+        answers = new AnswerRouter(routes, egress, identities, counters);
         watches = new WatchRouter(new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, answers, watches, this::isConnected);
         final AccessFlow access = new AccessFlow(table.access(), answers, watches);
