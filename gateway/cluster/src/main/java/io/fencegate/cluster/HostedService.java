@@ -12,12 +12,15 @@ import io.fencegate.codecs.idle.WakeSignal;
 /** The service that a {@link ClusterNode} runs. The node calls each method declared here at most once. */
 public interface HostedService extends ServiceHooks {
     /**
-     * Returns the replicated service. Anything that it throws stops the node. Its {@code onStart} may block, and the node
-     * does not vote until it returns; it should give up once {@link ClusterNode#isStopped()}.
+     * Returns the replicated service. Anything that it throws stops the node. Its {@code onStart} may block, and the
+     * node does not vote until it returns; it should give up once {@link ClusterNode#isStopped()}.
      */
     ClusteredService service();
 
-    /** {@return the authenticators of sessions; they must accept negative session IDs, which are members copying the log} */
+    /**
+     * {@return the authenticators of sessions; they must accept negative session IDs, which are members copying the
+     * log}
+     */
     AuthenticatorSupplier authenticators();
 
     /**

@@ -1,6 +1,8 @@
 package io.fencegate.cluster;
 
-/** Receives a node's failure and progress notices, on the thread that detected them. Callbacks must not close the node. */
+/**
+ * Receives a node's failure and progress notices, on the thread that detected them. Callbacks must not close the node.
+ */
 @FunctionalInterface
 public interface NodeListener {
     /** Why a node stopped. */
@@ -15,7 +17,9 @@ public interface NodeListener {
         RESTART_REQUIRED,
         /** A callback of the service threw. The cause is what it threw. */
         SERVICE_FAILED,
-        /** A component, such as the media driver or consensus module, terminated or failed. Launching again may suffice. */
+        /**
+         * A component, such as the media driver or consensus module, terminated or failed. Launching again may suffice.
+         */
         COMPONENT_LOST
     }
 

@@ -39,7 +39,9 @@ public record ClusterTimings(
         Ranges.check(sessionTimeoutMs >= 1000, "sessionTimeoutMs", sessionTimeoutMs, "at least 1000");
     }
 
-    /** {@return the defaults for nodes on separate hosts, with a 1 s heartbeat timeout and a 250 ms election timeout} */
+    /**
+     * {@return the defaults for nodes on separate hosts, with a 1 s heartbeat timeout and a 250 ms election timeout}
+     */
     public static ClusterTimings deployed() {
         return deployed(1000);
     }

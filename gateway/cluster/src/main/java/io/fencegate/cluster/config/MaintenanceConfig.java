@@ -12,8 +12,8 @@ package io.fencegate.cluster.config;
  *     at least 100
  * @param silenceMs the milliseconds without a status message after which a member counts as silent, at least 500;
  *     members send five messages per period
- * @param logBudget the bytes of log that a node keeps for a silent or lagging member, or {@link #NO_LOG_BUDGET}; the log
- *     since the second-newest snapshot is kept in any case
+ * @param logBudget the bytes of log that a node keeps for a silent or lagging member, or {@link #NO_LOG_BUDGET}; the
+ *     log since the second-newest snapshot is kept in any case
  */
 public record MaintenanceConfig(
         long snapshotLength, long lagLengthMax, long lagMs, long stuckMs, long silenceMs, long logBudget) {

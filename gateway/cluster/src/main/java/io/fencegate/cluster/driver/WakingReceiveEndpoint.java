@@ -16,8 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A receive endpoint of a driver that sleeps: registers its sockets so that a datagram wakes the driver, and wakes the gateway
- * when a request arrives.
+ * A receive endpoint of a driver that sleeps: registers its sockets so that a datagram wakes the driver, and wakes the
+ * gateway when a request arrives.
  *
  * <p>Opened and closed by the driver's conductor; the rest runs in the receiver's duty cycle.
  */

@@ -1,6 +1,8 @@
 package io.fencegate.cluster.login;
 
-/** The session counts that a {@link LoginAuthenticator} reads and the refusals that it reports, on the consensus thread. */
+/**
+ * The session counts that a {@link LoginAuthenticator} reads and the refusals that it reports, on the consensus thread.
+ */
 public interface LoginCounters {
     /** {@return the number of open sessions, according to the log} */
     long sessions();

@@ -25,16 +25,17 @@ public interface ServiceHooks {
     }
 
     /**
-     * Returns whether a leader steps down when a follower has voted in a later term. If so, a reseeding node waits for the
-     * log of the latest term, and so cannot mistake a deposed leader's log for it. Otherwise that wait might never end.
+     * Returns whether a leader steps down when a follower has voted in a later term. If so, a reseeding node waits for
+     * the log of the latest term, and so cannot mistake a deposed leader's log for it. Otherwise that wait might never
+     * end.
      */
     default boolean stepsDownAtLaterVote() {
         return false;
     }
 
     /**
-     * Returns whether no later leader can lack this committed position. The leader takes a snapshot only once the previous
-     * one is permanent, so the log is never purged up to an entry that is then lost.
+     * Returns whether no later leader can lack this committed position. The leader takes a snapshot only once the
+     * previous one is permanent, so the log is never purged up to an entry that is then lost.
      */
     default boolean isPermanent(final long logPosition) {
         return true;
