@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Internal: keeps everything that writes away from backups. A change would break a backup's manifest, and through their
- * shared segments those of other backups too.
+ * Internal: prevents writes to backups. A change would invalidate the backup's manifest, and those of other backups
+ * that share its segments.
  */
 public final class BackupGuard {
     private BackupGuard() {}
@@ -39,7 +39,7 @@ public final class BackupGuard {
         }
     }
 
-    /** A half-copied backup may lack its role. It then still has a manifest, and no gateway has ever written to it. */
+    /** A partly copied backup may lack its role file. It is then recognised by its manifest and missing origin file. */
     static boolean isBackupJournal(final Path journal) throws IOException {
         if (!Files.isDirectory(journal)) {
             return false;
@@ -54,7 +54,10 @@ public final class BackupGuard {
                 && Manifest.isIn(backup);
     }
 
-    /** A backup's files may have been copied into a directory that also leads to the data of a running gateway. */
+    /**
+     * A parent directory that holds a backup's files counts only if it holds nothing else, such as a live gateway's
+     * data.
+     */
     private static boolean isBackup(final Path path, final Path changed) throws IOException {
         return isBackupJournal(Backups.journalOf(path))
                 && (Files.exists(changed) && Files.isSameFile(path, changed) || new Backups(path).hasOnlyOneBackup());

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a damaged checkpoint anew from the whole journal, which tells all that it told: it saves time, and nothing hangs on
- * it.
+ * Rebuilds a damaged checkpoint by replaying the whole journal. This works because a checkpoint only summarises
+ * records.
  *
- * <p>One thread; a gateway may be writing the journal meanwhile.
+ * <p>Not thread-safe. The gateway may be running.
  */
 final class CheckpointRebuild {
     private static final Logger LOGGER = LoggerFactory.getLogger(Journal.class);
@@ -33,12 +33,12 @@ final class CheckpointRebuild {
         this.directory = directory;
     }
 
-    /** Whether {@link #write} would do it. Reads the whole journal. */
+    /** Returns whether {@link #write} would succeed. Reads the whole journal. */
     boolean isPossible() {
         return rebuild(false);
     }
 
-    /** Puts another one in its place; false if it is whole, or the journal or the fence log is damaged too. */
+    /** Replaces the checkpoint. Returns false if it is intact, or if the journal or fence log is damaged too. */
     boolean write() {
         return rebuild(true);
     }

@@ -6,12 +6,7 @@ import java.nio.file.Path;
 public final class FloorMissingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Says how fences may be missing.
-     *
-     * @param directory of the journal
-     * @param reason in words
-     */
+    /** The {@code reason} describes why fences may be missing. */
     FloorMissingException(final Path directory, final String reason) {
         super("a token floor is required because fences may be missing: directory=" + directory + " reason: " + reason);
     }

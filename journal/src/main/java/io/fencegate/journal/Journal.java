@@ -28,7 +28,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>{@link #appender()}, {@link #reader()} and appends to {@link #fenceLog()} belong to the event loop thread,
  * {@link #tend} to the segment agent, {@link #seal()} to the sealing agent, and {@link #sync()} and fence log syncs to
- * the sync agent. Any thread may call the getters.
+ * the sync agents. Any thread may call the getters.
  */
 public final class Journal implements AutoCloseable {
     private final JournalDirectory directory;
@@ -61,10 +61,10 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Opens a journal whose directory has forgotten nothing, or begins one.
+     * Opens or creates a journal with {@link Floor#NONE}, which declares that no fences were lost.
      *
-     * @param config of the journal
-     * @param handler is told fences and writes in the order in which they happened
+     * @param config the journal's configuration
+     * @param handler receives the recovered resources
      * @return the journal, ready for appends
      * @see #open(JournalConfig, Floor, RecoveryHandler)
      */
@@ -73,23 +73,24 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Takes the writer's lock, recovers what is there, and starts a new generation.
+     * Takes the writer lock, recovers the journal, and starts a new generation.
      *
-     * @param config of the journal
-     * @param floor that an operator tells; it never falls, and holds from this start on
-     * @param handler is told fences and writes in the order in which they happened
+     * @param config the journal's configuration
+     * @param floor the operator's token floor, which applies from this generation on unless the stored floor is higher
+     * @param handler receives the recovered resources
      * @return the journal, ready for appends
-     * @throws FloorMissingException if there is no journal, or a copy, and no floor is told
-     * @throws JournalInUseException if another gateway is its writer
-     * @throws io.fencegate.journal.recovery.JournalCorruptException if what must be there is damaged or missing
-     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is something else, or newer
+     * @throws FloorMissingException if the journal is missing or is a copy, and no floor is specified
+     * @throws JournalInUseException if another gateway holds the writer lock
+     * @throws io.fencegate.journal.recovery.JournalCorruptException if synced data is damaged or missing
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
+     *     format
      * @throws UncheckedIOException if the directory cannot be written
      */
     public static Journal open(final JournalConfig config, final Floor floor, final RecoveryHandler handler) {
         return open(config, floor, handler, false);
     }
 
-    /** Opens a journal; with {@code isRestoring}, one that no gateway may open yet. */
+    /** Opens a journal. With {@code isRestoring}, the check of its {@link JournalRole} is skipped. */
     static Journal open(
             final JournalConfig config, final Floor floor, final RecoveryHandler handler, final boolean isRestoring) {
         BackupGuard.requireOutside(config.directory());
@@ -111,7 +112,8 @@ public final class Journal implements AutoCloseable {
             final WriterOrigin origin = WriterOrigin.of(directory);
             final boolean isNew = !directory.holdsJournal();
             if (isNew) {
-                // Before there is one: else a start that breaks off would leave what looks like a copy.
+                // Write the origin file first, or an interrupted first start would leave a journal that looks like a
+                // copy.
                 origin.renew();
             } else if (!origin.isOriginal() && !floor.isTold()) {
                 throw new FloorMissingException(
@@ -119,7 +121,8 @@ public final class Journal implements AutoCloseable {
             }
             final JournalStart start = JournalStart.recover(directory, ledger, handler);
             if (!isNew && (floor.token() > start.plan().floor() || floor.token() > 0 && !origin.isOriginal())) {
-                // An operator knows of fences that it has forgotten. The floor may be there of a start that broke off.
+                // The operator declares that fences were lost. On a copy, an interrupted start may already have stored
+                // the floor.
                 origin.onBackup();
             }
             return startGeneration(new Starting(directory, config, lock, origin, start.raisedTo(floor)), ledger);
@@ -130,15 +133,17 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Takes the writer's lock, recovers a replica's journal, and continues its last generation in a new segment. No
-     * record is added, so positions stay the same on all members. An unsynced tail is removed: the log has it.
+     * Takes the writer lock, recovers a replica's journal, and continues its last generation in a new segment. No
+     * record is added, so positions stay the same on all members. An unsynced tail is removed, because the Raft log has
+     * it.
      *
-     * @param config of the journal
+     * @param config the journal's configuration
      * @param handler receives the recovered resources
      * @return the journal, ready for {@link JournalAppender#appendReplicated}
-     * @throws JournalInUseException if another gateway is its writer
-     * @throws io.fencegate.journal.recovery.JournalCorruptException if it is damaged, or there is none
-     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is something else, or newer
+     * @throws JournalInUseException if another gateway holds the writer lock
+     * @throws io.fencegate.journal.recovery.JournalCorruptException if the journal is damaged or missing
+     * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
+     *     format
      * @throws UncheckedIOException if the directory cannot be written
      */
     public static Journal resume(final JournalConfig config, final RecoveryHandler handler) {
@@ -175,7 +180,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** Starts a generation in the journal's directory. */
+    /** Performs the start-up steps on the journal's directory. */
     private static final class Starting implements StartSteps {
         private final JournalDirectory directory;
         private final JournalConfig config;
@@ -204,14 +209,14 @@ public final class Journal implements AutoCloseable {
         public void syncRecovered(final long generation) {
             final Checkpoint end = start.plan().end();
             JournalStart.syncRead(directory, start.journalId(), end, end.syncedPosition());
-            // On a full disk this is all the space that there is for what follows.
+            // On a full disk, the remaining steps have only the space that this releases.
             start.trim(directory);
         }
 
         @Override
         public void replaceFenceLog(final Checkpoint checkpoint, final FenceLedger ledger) {
             fenceLog = FenceLog.begin(directory, start.journalId(), checkpoint, ledger, config.fenceLogReserveLength());
-            // A copy not before the floor is on disk: a start that breaks off must ask for it again.
+            // A copy is marked original only once the floor is on disk, so that an interrupted start requires it again.
             origin.renew();
         }
 
@@ -263,185 +268,125 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /**
-     * Appends records.
-     *
-     * @return for the line's thread only
-     */
+    /** {@return the appender, for the event loop thread only} */
     public JournalAppender appender() {
         return appender;
     }
 
-    /**
-     * Reads records of the segment that is being written.
-     *
-     * @return for the line's thread only
-     */
+    /** {@return the reader of the current segment, for the event loop thread only} */
     public RecordReader reader() {
         return reader;
     }
 
     /**
-     * Reads records of every segment, older ones too.
+     * Opens a reader for the records of any segment.
      *
-     * @return a new one, for one thread, to be closed by it
+     * @return a new reader for one thread; the caller must close it
      */
     public StoredRecords openStored() {
         return new StoredRecords(directory, journalId);
     }
 
-    /**
-     * Keeps the fences.
-     *
-     * @return append on the line's thread, sync on the sync agent's
-     */
+    /** {@return the fence log, which the event loop appends to and a sync agent syncs} */
     public FenceLog fenceLog() {
         return parts.fenceLog();
     }
 
-    /**
-     * Random identity of this journal.
-     *
-     * @return the journalId
-     */
+    /** {@return the journal's random identifier} */
     public long journalId() {
         return journalId;
     }
 
     /**
-     * Who the gateway of this journal is to its clients: another one since a backup was put back, for they may have been told of
-     * what came behind it.
+     * Returns the identity that the gateway presents to clients. It changes when a backup is restored, because clients
+     * may have seen records that the backup lacks.
      *
-     * @return the journalId, until then
+     * @return the {@link #journalId()}, or a random number after a restore
      */
     public long identity() {
         return origin.identity(journalId);
     }
 
     /**
-     * When this journal was in use before, to the minute, as the wall clock said then.
+     * Returns the wall-clock time at which the journal was last in use before this start, accurate to a minute.
      *
-     * @return ms since 1970; now for a new one
+     * @return milliseconds since the Unix epoch; the time of this start for a new journal
      */
     public long lastUsedMs() {
         return origin.lastUsedMs();
     }
 
-    /**
-     * This run of the gateway as the journal's writer.
-     *
-     * @return from 1
-     */
+    /** {@return the generation being written, from 1} */
     public long generation() {
         return appender.generation();
     }
 
-    /**
-     * What was found at the start.
-     *
-     * @return as recovery told it
-     */
+    /** {@return the result of recovery at start-up} */
     public RecoveryPlan recovered() {
         return recovered;
     }
 
-    /**
-     * Position of the last record.
-     *
-     * @return from 1; any thread
-     */
+    /** {@return the position of the last record, from 1} */
     public long position() {
         return parts.segments().appendedPosition();
     }
 
-    /**
-     * Number of the segment that is being written.
-     *
-     * @return from 1 in each generation; any thread
-     */
+    /** {@return the number of the current segment, from 1 in each generation} */
     public int segment() {
         return parts.segments().current().number();
     }
 
     /**
-     * Estimates what a start would read after a checkpoint of this run, or of its start.
+     * Estimates how much recovery would have to read after a checkpoint.
      *
-     * @param checkpoint of this journal
-     * @return in bytes; any thread
+     * @param checkpoint one written during this generation or at its start
+     * @return the length in bytes
      */
     public long lengthAfter(final Checkpoint checkpoint) {
         return parts.segments()
                 .lengthAfter(checkpoint.generation() == generation() ? checkpoint.locator() : SegmentLocator.of(1, 0));
     }
 
-    /**
-     * What writes may still take before they need another segment than those that are there.
-     *
-     * @return in bytes; any thread
-     */
+    /** {@return the bytes still available for writes in the allocated segments} */
     public long reserveLength() {
         return parts.segments().reserveLength();
     }
 
-    /**
-     * Whether the line will soon wait for its next segment.
-     *
-     * @return true until that is prepared; any thread
-     */
+    /** {@return whether the event loop will soon need a next segment that is not allocated yet} */
     public boolean isSegmentUrgent() {
         return parts.segments().isNextUrgent();
     }
 
-    /**
-     * Whether the line has left a segment that is not sealed.
-     *
-     * @return any thread
-     */
+    /** {@return whether a full segment is waiting for {@link #seal()}} */
     public boolean isSealDue() {
         return parts.segments().isSealDue();
     }
 
-    /**
-     * Whether the line will soon wait for segments to be sealed.
-     *
-     * @return any thread
-     */
+    /** {@return whether writes will soon stall because too many segments are waiting for {@link #seal()}} */
     public boolean isSealUrgent() {
         return parts.segments().isSealUrgent();
     }
 
-    /**
-     * Whether there is no space for the next segment: writes are refused when this one is used up.
-     *
-     * @return any thread
-     */
+    /** {@return whether the disk is full, so that writes are refused once the allocated space is used} */
     public boolean isDiskFull() {
         return parts.segments().isFull();
     }
 
-    /**
-     * How long it took to read and verify what was found.
-     *
-     * @return in nanoseconds
-     */
+    /** {@return the time that recovery took to read and verify the journal, in nanoseconds} */
     public long recoveryNs() {
         return recoveryNs;
     }
 
-    /**
-     * Highest position known to be on disk.
-     *
-     * @return from 0; any thread
-     */
+    /** {@return the highest position known to be on disk, or 0} */
     public long syncedPosition() {
         return parts.segments().syncedPosition();
     }
 
     /**
-     * Brings every record appended so far to disk: fdatasync. Sync agent's thread. A failed sync is final.
+     * Syncs all records appended so far, with {@code fdatasync}. A failed sync must not be retried.
      *
      * @return the synced position
-     * @throws UncheckedIOException if the sync failed: stop the process
+     * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public long sync() {
         final long before = parts.segments().syncedPosition();
@@ -453,12 +398,12 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Keeps segments and the fence log's reserve ahead of the line, and lets older copies of this journal be known as such: a
-     * part of the work at each call. Segment agent's thread.
+     * Does one step of housekeeping: checks the writer lock, preallocates segments and fence log files, and renews the
+     * origin file that exposes older copies of this journal. Segment agent only.
      *
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @return work done
-     * @throws IllegalStateException if the lock file was removed or replaced: stop the process
+     * @param nowNs monotonic time in nanoseconds
+     * @return the work count
+     * @throws IllegalStateException if the lock file was removed or replaced; the process must stop
      */
     public int tend(final long nowNs) {
         lock.tend(nowNs);
@@ -466,11 +411,11 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Brings the oldest segment that the line has left to disk, and gives back the space that it did not use. That may take
-     * long, and nobody waits for it. Sealing agent's thread.
+     * Seals the oldest full segment: syncs it, releases its unused space and closes it. This can be slow, so it has its
+     * own thread. Sealing agent only.
      *
-     * @return work done
-     * @throws UncheckedIOException if the segment could not be synced: stop the process
+     * @return the work count
+     * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public int seal() {
         final int sealed = parts.segments().seal();
@@ -480,15 +425,15 @@ public final class Journal implements AutoCloseable {
         return sealed;
     }
 
-    /** Syncs everything and lets go of the writer's lock. After all agents have stopped. */
+    /** Syncs everything and releases the writer lock. Call it after all agents have stopped. */
     @Override
     public void close() {
-        // The segments keep space for the next start, on a full disk all that there is: what needs some comes before
-        // them.
+        // Closing the segments reserves space for the next start, which may be all that is free. Steps that need space
+        // therefore come first.
         CloseHelper.closeAll(this::sync, this::renewOrigin, parts.segments(), parts.fenceLog(), lock);
     }
 
-    /** Another journal may have been put in the place of this one since the last look: that is not an original. */
+    /** Checks the lock first: if the directory was replaced by a copy, that copy must not be marked original. */
     private void renewOrigin() {
         lock.check();
         origin.renew();

@@ -49,9 +49,9 @@ public final class JournalAppender {
     }
 
     /**
-     * Time of the records that follow, for people: set once per duty cycle.
+     * Sets the timestamp of the following records. Call it once per duty cycle.
      *
-     * @param epochNs nanoseconds since 1970-01-01T00:00Z
+     * @param epochNs nanoseconds since the Unix epoch
      */
     public void timestampNs(final long epochNs) {
         timestampNs = epochNs;
@@ -103,7 +103,7 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends a raised fence without a label or principal; the fence log needs it too.
+     * Appends a raised fence without a label or principal. The caller must also append it to the fence log.
      *
      * @param handle of the resource
      * @param token of the fence
@@ -128,9 +128,9 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends a raised fence; the fence log needs it too.
+     * Appends a raised fence. The caller must also append it to the fence log.
      *
-     * @param fence borrowed
+     * @param fence the fence, which is not retained
      * @return the record's position
      */
     public long appendFenceRaised(final RaisedFence fence) {
@@ -138,7 +138,7 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends a reclaimed fence; the fence log needs it too.
+     * Appends a reclaimed fence. The caller must also append it to the fence log.
      *
      * @param handle that becomes vacant
      * @param token of its fence
@@ -149,9 +149,9 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends a refusal.
+     * Appends a refused request, for auditing.
      *
-     * @param refusal that matters for audit
+     * @param refusal the refusal, which is not retained
      * @return the record's position
      */
     public long appendRefused(final Refusal refusal) {
@@ -175,12 +175,12 @@ public final class JournalAppender {
         return append(length, false);
     }
 
-    /** The encoder, set up for the record after the last one. */
+    /** Returns the encoder, set up for the next position. */
     private RecordEncoder next() {
         return encoder.wrap(buffer, 0).head(position + 1, segments.syncedPosition(), timestampNs, crc);
     }
 
-    /** Appends the record in the private buffer. */
+    /** Appends the record that was encoded in {@code buffer}. */
     private long append(final int length, final boolean isFence) {
         final Segment segment = claim(length, isFence);
         segment.putByPage(buffer, length);
@@ -208,58 +208,42 @@ public final class JournalAppender {
         return position;
     }
 
-    /**
-     * Position of the last record.
-     *
-     * @return from 1
-     */
+    /** {@return the position of the last record, from 1} */
     public long position() {
         return position;
     }
 
-    /**
-     * Locator of the last record.
-     *
-     * @return segment and offset
-     */
+    /** {@return the locator of the last record: its segment and offset} */
     public long lastLocator() {
         return locator;
     }
 
-    /**
-     * This run of the gateway as the journal's writer.
-     *
-     * @return from 1
-     */
+    /** {@return the generation being written, from 1} */
     public long generation() {
         return generation;
     }
 
     /**
-     * Whether a write or a refusal may be appended. The longest label and principal are allowed for.
+     * Checks whether a write or a refusal fits, allowing for the longest label and principal.
      *
      * @param length of the payload or name, in bytes
-     * @return false where it would use the reserve for fences
+     * @return false if it would use the space reserved for fences
      */
     public boolean hasRoom(final int length) {
         return segments.hasRoom(
                 Math.max(JournalLimits.ACCEPTED_FIXED_LENGTH + length, JournalLimits.REFUSAL_LENGTH_MAX));
     }
 
-    /**
-     * Whether a fence may be raised: journal and fence log have space for it.
-     *
-     * @return false where even that is used up
-     */
+    /** {@return whether both the journal and the fence log have room for a raised fence} */
     public boolean hasRoomForFence() {
         return fenceLog.hasRoom() && segments.hasRoomForFence(JournalLimits.FENCE_LENGTH_MAX);
     }
 
     /**
-     * How many records of any kind and length there is certainly room for. Whoever reads more requests at once would refuse
-     * some although the space for them is only being prepared.
+     * Returns how many records of any kind and length are sure to fit. The event loop polls at most this many requests,
+     * so that it refuses none while more space is still being allocated.
      *
-     * @return count; no limit where the disk is full, for then refusals are true
+     * @return the count; {@link Integer#MAX_VALUE} if the disk is full, so that requests are polled and refused
      */
     public int recordsMax() {
         return Math.min(segments.recordsMax(), fenceLog.entriesMax());

@@ -43,11 +43,11 @@ public final class JournalBackup {
     private long journalId;
 
     /**
-     * A whole backup.
+     * A completed backup.
      *
-     * @param directory where it is
+     * @param directory the backup's directory
      * @param position of its last record
-     * @param bytesCopied without the segments that it shares with the previous backup
+     * @param bytesCopied the bytes copied, without the segments shared with the previous backup
      */
     public record Result(Path directory, long position, long bytesCopied) {}
 
@@ -66,7 +66,7 @@ public final class JournalBackup {
      * @param progress receives a description of the current step
      * @return the backup
      * @throws IOException if reading or writing fails
-     * @throws JournalForeignException if the source is no journal
+     * @throws JournalForeignException if the source is not a journal
      * @throws UnusableDirectoryException if the target holds something else or is in use
      * @throws JournalCorruptException if the journal is damaged
      */
@@ -86,7 +86,8 @@ public final class JournalBackup {
     }
 
     /**
-     * Checks that a backup has exactly the files that a restore would copy. Does nothing for a journal that is no backup.
+     * Checks that a backup has exactly the files that a restore would copy. Does nothing if the journal is not a
+     * backup.
      *
      * @param journal a journal's directory
      * @throws IOException if reading fails
@@ -123,9 +124,9 @@ public final class JournalBackup {
      *
      * @param journal a journal's directory
      * @param position of the record
-     * @param fingerprint of the record
-     * @return false if it has none there yet, has another one, or is being replaced; true also if retention has removed
-     *     the record
+     * @param fingerprint of the record; see {@link LogicalRecord}
+     * @return true if it has the record, or retention has removed that position; false if the position is not written
+     *     yet or holds a different record, or the journal is being replaced
      */
     public static boolean hasRecord(final Path journal, final long position, final int fingerprint) {
         final LogicalRecord logical = new LogicalRecord();
@@ -188,7 +189,9 @@ public final class JournalBackup {
         }
     }
 
-    /** The newest backup is restored by default, so it must not go back, as that of a trial restore would. */
+    /**
+     * The newest backup is restored by default, so its position must not decrease, as it could after a trial restore.
+     */
     private void requireNotBehind(final long newPosition) {
         if (newPosition < previousPosition) {
             throw new UnusableDirectoryException(
@@ -240,7 +243,7 @@ public final class JournalBackup {
         return new Result(whole, manifest.position(), copier.bytesRead());
     }
 
-    /** Verifies a copy, and names a damaged file as in the {@code original}. */
+    /** Verifies a copy. Damage is reported with the file's path in {@code original}. */
     static void verify(final Path copy, final long position, final Path original) {
         final JournalReport report = JournalVerifier.verify(copy);
         if (!report.isIntact()) {

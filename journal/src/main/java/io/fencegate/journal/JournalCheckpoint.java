@@ -56,7 +56,10 @@ public final class JournalCheckpoint {
         }
     }
 
-    /** Returns null if another process may have written one meanwhile, and retention removed what stands before that. */
+    /**
+     * Returns null if reading failed and a newer checkpoint exists, since retention may have removed the records before
+     * it.
+     */
     private static Checkpoint writeUnlessOvertaken(final JournalDirectory directory, final long freeFloorBytes) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             checkSpace(directory.root(), fenceLog.checkpoint().resources(), freeFloorBytes);
@@ -80,7 +83,7 @@ public final class JournalCheckpoint {
         }
     }
 
-    /** Whether nobody has put a newer checkpoint in the place of one that was read. */
+    /** Returns whether the checkpoint is still the current one. */
     static boolean isLatest(final JournalDirectory directory, final Checkpoint checkpoint) {
         try (FenceLogFiles latest = FenceLogFiles.open(directory)) {
             return latest.checkpoint().equals(checkpoint);

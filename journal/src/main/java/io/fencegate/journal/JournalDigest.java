@@ -7,10 +7,10 @@ import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
 /**
- * SHA-256 over the bytes of records in their order, each from its checksum to its last byte. Whoever has kept the hash of a
- * range of positions can tell later, from the journal or a copy of it, that not one bit in that range was changed.
+ * Computes the SHA-256 of consecutive encoded records, each from its checksum to its last byte, for a
+ * {@link JournalHash}.
  *
- * <p>One thread; no allocation per record.
+ * <p>Not thread-safe. Does not allocate per record.
  */
 final class JournalDigest {
     private static final int PIECE_LENGTH = 1 << 16;
@@ -55,7 +55,7 @@ final class JournalDigest {
         pieceLength = 0;
     }
 
-    /** Ends: nothing may be added any more. */
+    /** Returns the hash. No record may be added afterwards. */
     JournalHash finish() {
         update();
         return new JournalHash(positionFirst, positionLast, HexFormat.of().formatHex(sha256.digest()));

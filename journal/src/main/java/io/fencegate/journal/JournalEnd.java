@@ -44,7 +44,10 @@ final class JournalEnd implements LiveCopy.EndFinder {
         return new LiveCopy.End(position, generation, SegmentLocator.segment(locator), end);
     }
 
-    /** Stops at the end, or at a record of the next second, in case the gateway writes faster than this reads. */
+    /**
+     * Reads to the end. In case the gateway writes faster than this reads, it also stops after a second, once it
+     * reaches records appended that late.
+     */
     private void readFrom(final long syncedPosition) {
         final long laterNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + TimeUnit.SECONDS.toNanos(1);
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
@@ -60,7 +63,9 @@ final class JournalEnd implements LiveCopy.EndFinder {
         }
     }
 
-    /** History starts after a segment's first record, which readers skip. That may be the last record of all. */
+    /**
+     * Retained history starts after a segment's first record, which readers skip. It may be the journal's last record.
+     */
     private void readStartOfHistory(final JournalReader head) {
         final JournalDirectory directory = head.directory();
         try (TrimmedHistory history = TrimmedHistory.open(directory);

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Internal: makes a stopped gateway's journal the first journal of a new cluster. At no moment can both serve, and
- * after a crash the same call finishes the work.
+ * Internal: makes a stopped gateway's journal the first journal of a new cluster. The two can never serve at the same
+ * time, and after a crash the same call finishes the import.
  *
  * <p>The copy is recovered and verified in a staging directory, so the source's records never change. A random ID in
  * both directories ties a retired source to the one copy that may replace it.
@@ -61,14 +61,14 @@ public final class JournalImport {
     }
 
     /**
-     * Imports a journal, or finishes an interrupted import. The caller keeps other imports away from the target.
+     * Imports a journal, or finishes an interrupted import. The caller must prevent concurrent imports to the target.
      *
      * @param source the journal directory of a single gateway, or of a surviving member
      * @param target the member's journal, which must not exist yet
      * @param floor the token floor; required if the source is a member's journal or a copy
      * @return the report of verifying the imported journal
      * @throws JournalInUseException if a gateway is running on the source
-     * @throws JournalForeignException if the source is no journal or was imported elsewhere, or the target has data
+     * @throws JournalForeignException if the source is not a journal or was imported elsewhere, or the target has data
      * @throws FloorMissingException if the source may lack fences and no floor is given
      * @throws JournalCorruptException if the source is damaged
      * @throws UncheckedIOException if a file cannot be written, for example on a full disk
@@ -169,7 +169,7 @@ public final class JournalImport {
         onStep.accept(Step.COPIED);
         final JournalReport report;
         try {
-            // Removes a torn tail, and ends the journal with a whole, synced generation that members can continue.
+            // Removes a torn tail, and ends the journal with a complete, synced generation that members can continue.
             Journal.open(config, floor.isTold() ? floor : Floor.NONE, new IgnoredResources())
                     .close();
             report = verify(staging);
@@ -228,7 +228,7 @@ public final class JournalImport {
         }
     }
 
-    /** The role goes first, so that a half-deleted copy is never taken for a whole one. */
+    /** Removes the role first, so that a partly deleted copy is never mistaken for a complete one. */
     private void discard() {
         if (isStaged(staging)) {
             JournalRole.SINGLE.store(staging);

@@ -20,7 +20,7 @@ public final class JournalInUseException extends RuntimeException {
         super(message);
     }
 
-    /** A start is under way, which moves what is to be read. */
+    /** Creates the exception for a journal that another process is recovering or truncating. */
     static JournalInUseException starting(final Path directory, final String writer) {
         return new JournalInUseException(
                 "the journal is being recovered by a starting gateway, or truncated: directory=" + directory

@@ -35,7 +35,7 @@ public record JournalLoss(long positionFirst, long positionLast, long records, L
         return Math.max(0, positionLast - positionFirst + 1 - records);
     }
 
-    /** Puts a loss together, record by record. One thread. */
+    /** Accumulates a loss from the removed records. Not thread-safe. */
     static final class Count {
         private final SortedMap<Integer, OfResource> resources = new TreeMap<>();
         private final FenceState state = new FenceState();
@@ -51,7 +51,10 @@ public record JournalLoss(long positionFirst, long positionLast, long records, L
             positionLast = syncedPosition < positionFirst ? 0 : syncedPosition;
         }
 
-        /** The last record of a resource is lost, and retention has removed the one before. Told before any record. */
+        /**
+         * Adds a resource that loses its last record, and whose previous one retention has removed. Call it before
+         * {@link #add}.
+         */
         void addEmptied(final FenceState last) {
             resources.put(
                     last.handle(), new OfResource(last.nameText(), 0, last.lastToken(), last.lastSequence(), true));

@@ -109,7 +109,7 @@ public final class JournalReader implements AutoCloseable {
             final FenceLogFiles fenceLog = FenceLogFiles.open(directory);
             try {
                 final QueueRecordSource source = new QueueRecordSource(directory, fenceLog.journalId(), true, clock);
-                // A gateway may start meanwhile: fence log and generations must be of one moment.
+                // Retry if a gateway started meanwhile: the fence log and the generation list must be consistent.
                 if (generationLast == directory.generationLast()) {
                     return new JournalReader(start, fenceLog, source, filter, mark, isCopy, generationLast);
                 }
@@ -122,8 +122,8 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Learns the names that apply at the first record. Where handles have changed names, the checkpoint and fence log say
-     * nothing about another position, so reading goes back to one whose names are stored.
+     * Loads the names that apply at the first record. If handles were reclaimed, stored names are valid only at their
+     * own position, so reading starts from an earlier checkpoint.
      */
     private void learnNames() {
         if (start.isBegin()) {
@@ -142,7 +142,7 @@ public final class JournalReader implements AutoCloseable {
         }
     }
 
-    /** Returns whether any handle has been reclaimed. */
+    /** Loads the names in a checkpoint. Returns whether any handle has been reclaimed. */
     private boolean learnResources(final EntrySource stored) {
         final FenceState resource = new FenceState();
         boolean hasReclaims = false;
@@ -162,7 +162,7 @@ public final class JournalReader implements AutoCloseable {
         return hasReclaims;
     }
 
-    /** Returns whether the fence log has a reclaim. */
+    /** Loads the names in the fence log, up to its first reclaim. Returns whether there is a reclaim. */
     private boolean learnLoggedUpToReclaim() {
         final EntryView entry = new EntryView();
         while (fenceLog.next(entry)) {
@@ -225,7 +225,7 @@ public final class JournalReader implements AutoCloseable {
                         source.file(), mark.position(), "the record at the mark has a different checksum");
             }
             if (record.kind() == RecordView.Kind.FENCE_RAISED) {
-                // Also before the mark: what comes behind it tells no names.
+                // Also for records before the mark, because later records carry only the handle.
                 learnName(record.handle(), record.bytes());
             }
             if (record.position() > mark.position() && filter.matches(record)) {
@@ -236,7 +236,10 @@ public final class JournalReader implements AutoCloseable {
         return count;
     }
 
-    /** At the end of what is there: a reader that waited for more would wait for ever, and miss what is written meanwhile. */
+    /**
+     * Detects rewritten history at the end of the journal, where a follower would otherwise wait forever and miss new
+     * records.
+     */
     private void checkNotRewritten() {
         final boolean isTakenOver = record.kind() == RecordView.Kind.GENERATION_STARTED
                 && record.isIntact()
@@ -296,7 +299,7 @@ public final class JournalReader implements AutoCloseable {
             return;
         }
         torn = null;
-        // What retention has removed is missing for good: no need to search all that stands behind.
+        // If retention has removed the next record, fail now and skip the scan of the remaining files.
         start.checkKept(chain.position());
         try {
             chain.judgeEnd();
@@ -333,7 +336,7 @@ public final class JournalReader implements AutoCloseable {
         return torn == null ? chain.cut() : torn;
     }
 
-    /** {@return the reader's current place, to pass to {@link Replay#after}} */
+    /** {@return a mark after the last record read, to pass to {@link Replay#after}} */
     public JournalMark mark() {
         return chain.position() < mark.position() ? mark : new JournalMark(chain.position(), chain.crc());
     }
@@ -370,12 +373,12 @@ public final class JournalReader implements AutoCloseable {
         return isCopy;
     }
 
-    /** Highest generation that was read and is as old as the fence log: a gateway may have started since. */
+    /** Returns the highest generation read, ignoring any that started after this reader opened the fence log. */
     long generationHighest() {
         return Math.min(chain.generationHighest(), generationLast);
     }
 
-    /** For who needs no names of this reader: it may follow the journal for months, and keeps none of their files. */
+    /** Turns off name resolution and closes the files that hold names, because a follower may run for months. */
     void learnNoNames() {
         isNameless = true;
         if (filter.needsNames()) {
@@ -385,7 +388,10 @@ public final class JournalReader implements AutoCloseable {
         CloseHelper.closeAll(fenceLog, start);
     }
 
-    /** What retention had left when this reader was opened: for who needs no names of this reader. */
+    /**
+     * Returns the start of history as of opening. The caller consumes its resources, so this reader loads no names from
+     * it.
+     */
     TrimmedHistory takeHistory() {
         hasNames = true;
         return start.history();

@@ -54,7 +54,9 @@ public final class JournalRepair {
      */
     public record Finding(JournalCorruptException damage, boolean isMendedByStart, JournalLoss loss) {}
 
-    /** From what a look begins: another process that replaces it also removes what stands before the new one. */
+    /**
+     * The files that a check starts from. A process that replaces them may also remove the records before the new ones.
+     */
     private record Read(Checkpoint checkpoint, List<Long> trimmed) {}
 
     /**
@@ -70,8 +72,8 @@ public final class JournalRepair {
             final Read before = read();
             final Finding finding = lookOnce();
             WriterLock.checkNotStarting(directory);
-            // A gateway that has started meanwhile has replaced what was read, and cut what power loss had left;
-            // one that runs may have removed old history.
+            // Retry if the files changed: a gateway may have started and truncated an unsynced tail, or removed old
+            // history.
             if (finding.damage() == null || before.equals(read())) {
                 return finding;
             }
@@ -116,7 +118,7 @@ public final class JournalRepair {
         try {
             return lossFrom(position);
         } catch (final IllegalArgumentException lowest) {
-            // No record was ever on disk: there is nothing to lose.
+            // No record was ever synced, so nothing is lost.
             return new JournalLoss(position, 0, 0, List.of(), 0);
         }
     }
@@ -125,7 +127,7 @@ public final class JournalRepair {
         try {
             return new Finding(damage, false, lossFrom(damage.position()));
         } catch (final JournalCorruptException before) {
-            // The journal is read from its beginning for a cut at the checkpoint's end, and more may be damaged there.
+            // Truncating at or before the checkpoint replays all history, which may reveal earlier damage.
             return before.position() < damage.position()
                     ? findingOf(before)
                     : new Finding(damage, new CheckpointRebuild(directory).isPossible(), null);
@@ -159,7 +161,7 @@ public final class JournalRepair {
         }
     }
 
-    /** Retention has kept the last record of each resource, not the one before, to which a cut may go back. */
+    /** Finds the resources that truncation leaves without a record: retention keeps only each resource's last one. */
     private void countEmptied(final FenceLedger kept, final FenceLedger logged, final JournalLoss.Count count) {
         final FenceState last = new FenceState();
         final FenceState before = new FenceState();

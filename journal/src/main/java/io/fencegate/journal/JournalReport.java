@@ -12,7 +12,8 @@ import java.util.SortedMap;
  * @param positionFirst the oldest retained position; 1 if retention has removed nothing
  * @param positionLast the position of the last valid record
  * @param syncedPosition the highest position known to be on disk
- * @param resources the number of resources ever opened
+ * @param resources the number of handles assigned, which is the number of resources ever opened unless fences were
+ *     reclaimed
  * @param fencesRaised the number of raised-fence records
  * @param writesAccepted the number of accepted-write records
  * @param refusalsByVerdict the number of journaled refusals for each verdict code

@@ -37,11 +37,11 @@ public final class JournalRestore {
     }
 
     /**
-     * Checks that a backup has all its files, and that the target is free. Changes nothing.
+     * Checks that a backup has all its files, and that the target is empty. Changes nothing.
      *
-     * @param given one backup, or a directory of them for the newest
+     * @param given one backup, or a directory of backups, of which the newest is chosen
      * @param target the journal to create
-     * @return the restore
+     * @return the restore, ready to run
      * @throws IOException if a directory cannot be read
      * @throws UnusableDirectoryException if there is no backup, or the target is not empty
      * @throws JournalCorruptException if the backup is incomplete
@@ -78,7 +78,7 @@ public final class JournalRestore {
         return backup;
     }
 
-    /** {@return the position of its last record} */
+    /** {@return the position of the backup's last record} */
     public long position() {
         return manifest.position();
     }

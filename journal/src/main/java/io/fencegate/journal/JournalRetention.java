@@ -96,7 +96,7 @@ public final class JournalRetention {
         }
     }
 
-    /** One segment's file. */
+    /** Identifies a segment on disk. */
     private record Stored(long generation, int segment) {
         private boolean isBefore(final Checkpoint place) {
             return generation < place.generation()
@@ -122,7 +122,7 @@ public final class JournalRetention {
         return keepFrom(Math.min(position, positionFrom(stored, reached(stored, stored.size(), stepBytes))));
     }
 
-    /** The same in one step, however long it is. */
+    /** Removes the segments before a position in one step, without a size limit. */
     Removed keepFrom(final long position) {
         if (!isDryRun) {
             BackupGuard.requireOutside(directory.root());
@@ -134,7 +134,7 @@ public final class JournalRetention {
                 return isDryRun ? preview(position) : remove(position);
             } catch (final JournalCorruptException | UncheckedIOException e) {
                 WriterLock.checkNotStarting(directory);
-                // Another process may have removed what was being read here.
+                // Retry if another process moved the start of history and removed files that were being read.
                 if (trimmed.equals(directory.trimmed())) {
                     throw e;
                 }
@@ -187,8 +187,9 @@ public final class JournalRetention {
     }
 
     /**
-     * First segment that must be kept: one is as old as the next one's first record. A time that is damaged, yet to come, or
-     * before an older segment's tells nothing, for clocks are set: the next one does.
+     * Returns the index of the first segment to keep, searching no further than {@code indexMax}. A segment's age is
+     * that of the next segment's first record. Timestamps that are damaged, in the future or out of order are skipped,
+     * because the clock may have stepped.
      */
     private int firstSince(final long timestampNs, final List<Stored> stored, final int enough) {
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
@@ -208,7 +209,7 @@ public final class JournalRetention {
         }
     }
 
-    /** How many of the oldest segments one step reads, of those that are to go. */
+    /** Returns how many of the oldest segments one step covers, at most {@code first}. */
     private int reached(final List<Stored> stored, final int first, final long stepBytes) {
         final Checkpoint begin = begin();
         int reached = 0;
@@ -229,9 +230,11 @@ public final class JournalRetention {
     }
 
     /**
-     * First position that must be kept so that a segment is. Where its first record is damaged a later one tells it, so that
-     * the damage is read and named; where none is left, for the last segments are only prepared, an older one. What a start
-     * has cut of a generation stands at positions that the next one has given again: that one tells it then.
+     * Returns the position to keep from, so that the segment at index {@code first} is kept.
+     *
+     * <p>If that segment's first record is damaged, a later segment is used, so that the damage is read and reported.
+     * If no later segment has records, an earlier one is used. A truncated tail holds positions that the next
+     * generation has reused, so that generation's first position is an upper bound.
      */
     private long positionFrom(final List<Stored> stored, final int first) {
         if (first == 0) {
@@ -255,7 +258,7 @@ public final class JournalRetention {
         }
     }
 
-    /** Position of the first segment whose first record is intact; 0 if there is none. */
+    /** Returns the first position of the first segment whose first record is intact, or 0 if there is none. */
     private static long positionFirst(final SegmentSearch search, final List<Stored> stored) {
         long position = 0;
         for (int i = 0; i < stored.size() && position == 0; i++) {
@@ -277,7 +280,7 @@ public final class JournalRetention {
             if (begin.position() > before.checkpoint().position()) {
                 write(fenceLog.journalId(), before, begin);
             }
-            // The checkpoint that tells what must stay may be another process's, and not be on disk yet.
+            // The checkpoint that decides what to keep may come from another process, and not be synced yet.
             JournalDirectory.sync(directory.root());
             final Removed summary = summary(begin, removed);
             delete(removed);
@@ -342,7 +345,7 @@ public final class JournalRetention {
         }
     }
 
-    /** Where the last accepted record of any resource stands. */
+    /** Returns the keys of the segments that hold a resource's last accepted record. */
     private static Set<Long> lastingSegments(final FenceLogFiles fenceLog) {
         final Set<Long> segments = new HashSet<>();
         final FenceState resource = new FenceState();
@@ -360,7 +363,7 @@ public final class JournalRetention {
         return segments;
     }
 
-    /** Where the last accepted record of a resource stands. */
+    /** Returns the key of the segment that holds a resource's last accepted record. */
     static long segmentOf(final FenceState resource) {
         return SegmentLocator.key(resource.lastGeneration(), SegmentLocator.segment(resource.lastLocator()));
     }

@@ -16,7 +16,7 @@ import java.security.SecureRandom;
 
 /**
  * Internal: returns a replica's journal to its state at an earlier position, so that the replicated log can be applied
- * again. Unlike {@link JournalRepair}, it forgets the later fences too, and the generation continues.
+ * again. Unlike {@link JournalRepair}, it also drops the later fences, and the generation continues.
  */
 public final class JournalRewind {
     private JournalRewind() {}

@@ -15,12 +15,12 @@ import java.util.HexFormat;
 import java.util.OptionalLong;
 
 /**
- * Internal: who may append to a journal, stored as one line in its file {@code writer.role}. It keeps a single gateway
- * and a cluster from serving the same history at once.
+ * Internal: which kind of gateway may append to a journal, stored as one line in its file {@code writer.role}. It keeps
+ * a single gateway and a cluster from serving the same history at once.
  *
  * <p>Immutable.
  *
- * @param text the line, or empty without the file
+ * @param text the file's content, or empty if there is no file
  */
 public record JournalRole(String text) {
     /** A single gateway's journal. */
@@ -52,7 +52,7 @@ public record JournalRole(String text) {
         return new JournalRole(MEMBER + HexFormat.of().toHexDigits(clusterId));
     }
 
-    /** {@return the cluster that a member's journal belongs to; nothing for any other role} */
+    /** {@return the cluster that a member's journal belongs to; empty for any other role} */
     public OptionalLong clusterId() {
         return text.matches(MEMBER + "[0-9a-f]{16}")
                 ? OptionalLong.of(HexFormat.fromHexDigitsToLong(text.substring(MEMBER.length())))

@@ -31,12 +31,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a start found in the directory, all of it verified. The writer's lock is held by the caller.
+ * The verified result of recovery, and the file operations of start-up. The caller holds the writer lock.
  *
- * @param journalId random identity of the journal, made at its first start
- * @param plan what the next generation begins with
- * @param tails where what is cut stands: it stays there, and nobody reads it any more
- * @param elapsedNs how long it took to read, in nanoseconds
+ * @param journalId the journal's random identifier, chosen at its first start
+ * @param plan the state from which the next generation starts
+ * @param tails the truncated data, which stays in its segments but is never read again
+ * @param elapsedNs the duration of recovery
  */
 record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, long elapsedNs) {
     private static final Logger LOGGER = LoggerFactory.getLogger(Journal.class);
@@ -72,7 +72,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         }
     }
 
-    /** Returns null if an operator's command was at work and has changed what was being read. */
+    /** Returns null if a concurrent command changed the files being read; the caller then retries. */
     private static JournalStart recover(
             final JournalDirectory directory,
             final FenceLogFiles fenceLog,
@@ -81,7 +81,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         try {
             return recoverFrom(directory, fenceLog, ledger, startNs);
         } catch (final JournalCorruptException | UncheckedIOException e) {
-            // It may have put a newer checkpoint there, and removed what stands before it.
+            // It may have written a newer checkpoint and removed the records before it.
             if (JournalCheckpoint.isLatest(directory, fenceLog.checkpoint())) {
                 throw e;
             }
@@ -134,7 +134,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     }
 
     /**
-     * Removes everything after the last good record, so that its generation can continue.
+     * Removes everything after the last valid record, so that its generation can continue.
      *
      * @throws JournalCorruptException if the journal was changed by anything but a replica's appends
      */
@@ -155,15 +155,15 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         }
     }
 
-    /** The same with what an operator tells. */
+    /** Returns a copy with the operator's token floor applied. */
     JournalStart raisedTo(final Floor floor) {
         return new JournalStart(journalId, plan.raisedTo(floor.token()), tails, elapsedNs);
     }
 
     /**
-     * An operator's cut counts once its checkpoint is there, and what it cuts has been copied; one that was killed then may
-     * have left that in its place. A replay from the beginning would take it for a part of the journal, or believe it that more
-     * was on disk. What a start has cut does neither, and stays.
+     * Completes an interrupted repair. A repair commits by writing its checkpoint, and may be killed before it removes
+     * the tail. A replay from the start of history would then read that tail as part of the journal, or trust its
+     * synced positions. A tail that recovery truncated has neither effect, and stays in place.
      */
     private static void finishCut(final JournalDirectory directory, final long journalId, final RecoveryPlan plan)
             throws IOException {
@@ -188,8 +188,8 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     }
 
     /**
-     * Copies what was cut, once the generation that follows has all its space: without more the journal goes on, and what was
-     * cut is lost only when retention removes its segment.
+     * Copies the truncated data to {@code aside/}. Call it after the new generation has allocated its space. A failure
+     * is only logged, because the data stays in its segment until retention removes that.
      */
     void keepAside(final JournalDirectory directory, final long freeFloorBytes) {
         for (final SegmentTail tail : tails) {
@@ -205,8 +205,8 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     }
 
     /**
-     * Brings to disk what was only read so far. What no sync is known to have brought there is written again first: the kernel
-     * may call it clean and have lost it.
+     * Syncs the records that recovery read. Those above the synced position are rewritten first, because after a failed
+     * sync the kernel may consider their pages clean.
      */
     static void syncRead(
             final JournalDirectory directory, final long journalId, final Checkpoint end, final long syncedPosition) {
@@ -220,7 +220,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         sync(directory, end.generation());
     }
 
-    /** Brings all files of a generation to disk, and the names that lead to them. */
+    /** Syncs a generation's files and the directories that contain them. */
     static void sync(final JournalDirectory directory, final long generation) {
         try {
             syncFiles(directory, generation);
@@ -236,7 +236,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
                 channel.force(true);
                 JournalDirectory.sync(file.getParent());
             } catch (final NoSuchFileException missing) {
-                // Never finished, or removed by an operator's retention: there is nothing to sync.
+                // The segment was never completed, or retention removed it.
                 continue;
             }
         }
@@ -246,7 +246,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         JournalDirectory.sync(directory.root());
     }
 
-    /** Gives back what killed writers had taken ahead. Older generations were trimmed when the last one began. */
+    /** Releases the space that killed writers had preallocated. Older generations were handled at an earlier start. */
     void trim(final JournalDirectory directory) {
         final SegmentTrim trim = new SegmentTrim(directory, journalId);
         try {

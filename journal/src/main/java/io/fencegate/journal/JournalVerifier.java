@@ -118,7 +118,7 @@ public final class JournalVerifier implements AutoCloseable {
                 violation);
     }
 
-    /** Only a copy can have a checkpoint from before its history, and the replay cannot vouch for that one. */
+    /** Only a copy can have a checkpoint from before its start of history, which the replay cannot verify. */
     private boolean needsRecoveryCheck() {
         return reader.fenceLog().checkpoint().position() < reader.positionFirst() - 1
                 || JournalRole.of(reader.directory().root()).equals(JournalRole.BACKUP);

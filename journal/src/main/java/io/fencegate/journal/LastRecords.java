@@ -12,10 +12,10 @@ import java.util.Map;
 import org.agrona.checksum.Crc32c;
 
 /**
- * Verifies the last accepted records that stand before the beginning of history: retention must have left them, and they
- * must be what every resource says of them.
+ * Verifies the last accepted records that precede the start of history. Retention must have kept them, and they must
+ * match their resources' state.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class LastRecords {
     private final JournalDirectory directory;
@@ -28,7 +28,7 @@ final class LastRecords {
         this.journalId = journalId;
     }
 
-    /** Reads the last records of a ledger that stand before a position. */
+    /** Verifies the last records that the table has before {@code positionFirst}. */
     void verify(final FenceLedger ledger, final long positionFirst) {
         final Map<Integer, Long> missing = new HashMap<>();
         try (SegmentReads segments = new SegmentReads(directory, journalId)) {
@@ -60,7 +60,9 @@ final class LastRecords {
                                 record.bytes().capacity());
     }
 
-    /** Retention removes a last record once a checkpoint tells of a newer one: then it was none any more. */
+    /**
+     * A missing record is corruption unless the current checkpoint has a newer one, in which case retention removed it.
+     */
     private void checkReplaced(final Map<Integer, Long> missing) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             while (fenceLog.nextResource(resource)) {

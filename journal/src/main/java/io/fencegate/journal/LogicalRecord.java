@@ -10,10 +10,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: a record as it is on every member of a replicated gateway, and in their log. The synced position and the
- * previous checksum are 0, and the checksum has no salt. That checksum is the record's fingerprint.
+ * Internal: the form of a record that is identical on all members of a replicated gateway and in their Raft log. The
+ * synced position and the previous checksum are 0, and the checksum has no salt. That checksum is the record's
+ * fingerprint.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe. Does not allocate.
  */
 public final class LogicalRecord {
     private final UnsafeBuffer buffer =
@@ -27,9 +28,9 @@ public final class LogicalRecord {
     public LogicalRecord() {}
 
     /**
-     * Takes the logical content of a stored record.
+     * Copies the logical content of a stored record.
      *
-     * @param stored borrowed
+     * @param stored the record, which is not retained
      * @return this
      */
     public LogicalRecord of(final RecordView stored) {

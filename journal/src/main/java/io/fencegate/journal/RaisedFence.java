@@ -54,7 +54,8 @@ public final class RaisedFence {
     }
 
     /**
-     * Sets who sent the request. Both buffers are borrowed, and are used up to their capacity.
+     * Sets the identity of the request's session. Both buffers are referenced, not copied, and are used up to their
+     * capacity.
      *
      * @param label UTF-8, 0 to 128 bytes
      * @param principal 0 to 64 bytes

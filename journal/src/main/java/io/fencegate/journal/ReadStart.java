@@ -9,14 +9,13 @@ import io.fencegate.journal.recovery.JournalCorruptException;
 import java.util.List;
 
 /**
- * Where a reader begins. One thread.
+ * The point at which a reader starts. Not thread-safe.
  *
- * @param directory of the journal
- * @param history what retention had left when the reader was opened, of which nothing is read yet
- * @param start behind which the first record is read
+ * @param history the start of history when the reader was opened; its resources are still unread
+ * @param start the point after which the first record is read
  */
 record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint start) implements AutoCloseable {
-    /** Finds the last place from which everything behind a mark, or from a position on, is read. */
+    /** Finds the latest starting point that precedes the mark or, without a mark, {@code positionFrom}. */
     static ReadStart find(final JournalDirectory directory, final JournalMark mark, final long positionFrom) {
         final TrimmedHistory history = TrimmedHistory.open(directory);
         try {
@@ -44,28 +43,28 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
 
     private static Checkpoint search(final JournalDirectory directory, final Checkpoint begin, final long wanted) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
-            // Behind what is known to be on disk a loss of power may have left a hole, at which the next start cuts.
+            // After the synced position, power loss may have left a hole at which recovery will truncate.
             final long whole = fenceLog.syncedPosition() + 1;
             return new SegmentSearch(directory, fenceLog.journalId(), begin).before(Math.min(wanted, whole));
         }
     }
 
-    /** Somebody has cut a tail that was read, or power loss has. */
+    /** Creates the exception for records that were read and then lost to truncation or power loss. */
     static JournalCorruptException rewritten(final String file, final long position, final String how) {
         return new JournalCorruptException(file, position, "history was rewritten: " + how);
     }
 
-    /** Whether it begins where history does. */
+    /** Returns whether reading starts at the start of history. */
     boolean isBegin() {
         return start.position() == history.checkpoint().position();
     }
 
-    /** Position of the first record that history held. */
+    /** Returns the oldest retained position when the reader was opened. */
     long positionFirst() {
         return history.checkpoint().position() + 1;
     }
 
-    /** Throws if retention has gone on beyond what was read: then what follows is missing, and not damaged. */
+    /** Throws if retention has overtaken the reader, in which case the next record is removed, not damaged. */
     void checkKept(final long positionRead) {
         final List<Long> trimmed = directory.trimmed();
         if (!trimmed.isEmpty() && trimmed.get(trimmed.size() - 1) > positionRead) {

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Internal: encodes journal records into any buffer, without a journal. Choose the destination with {@link #wrap} and
- * the record's place in the chain with {@link #head}; both apply until they are called again.
+ * the record's position in the chain with {@link #head}; both apply until they are called again.
  *
  * <p>Every byte of a record is written. Its checksum is 0, because it depends on the salt of the segment that stores
  * the record; see {@link io.fencegate.journal.queue.RecordAdapter#checksum}.
@@ -77,7 +77,7 @@ public final class RecordEncoder {
     /**
      * Encodes the first record of a generation.
      *
-     * @param generation that begins
+     * @param generation the new generation
      * @param journalId of the journal
      * @param floor the token floor, or 0
      * @return the record's length in bytes
@@ -136,7 +136,7 @@ public final class RecordEncoder {
     /**
      * Encodes a raised fence.
      *
-     * @param fence borrowed
+     * @param fence the fence, which is not retained
      * @return the record's length in bytes, at most {@link JournalLimits#FENCE_LENGTH_MAX}
      * @throws IllegalArgumentException if the name, label or principal is too long
      */
@@ -167,7 +167,7 @@ public final class RecordEncoder {
     /**
      * Encodes a refusal.
      *
-     * @param refusal borrowed
+     * @param refusal the refusal, which is not retained
      * @return the record's length in bytes, at most {@link JournalLimits#REFUSAL_LENGTH_MAX}
      * @throws IllegalArgumentException if the name, label or principal is too long
      */

@@ -4,10 +4,10 @@ import io.fencegate.journal.recovery.RecordView;
 import org.agrona.DirectBuffer;
 
 /**
- * Which records a reader hands on. Learns the handle of a resource from its first fence, before which nothing but refused
- * opens can concern it.
+ * Selects the records that a reader delivers. A name is resolved to its handle at the resource's first fence; before
+ * that, only refusals that carry the name can match.
  *
- * <p>One thread; {@link #matches} does not allocate.
+ * <p>Not thread-safe. {@link #matches} does not allocate.
  */
 final class RecordFilter {
     private static final int KINDS_ALL = -1;
@@ -75,24 +75,24 @@ final class RecordFilter {
         return positionTo;
     }
 
-    /** Learns the handle of a resource that was opened before the first record that is read. */
+    /** Adopts the handle if it belongs to the selected name. */
     void learn(final int newHandle, final DirectBuffer newName) {
         if (name != null && isNamed(newName)) {
             handle = newHandle;
         }
     }
 
-    /** Whether it looks for a name whose handle was not given. */
+    /** Returns whether a name is selected whose handle is not known. */
     boolean needsNames() {
         return name != null && handle == RecordView.NO_HANDLE;
     }
 
-    /** Forgets which handle its name has. */
+    /** Clears the handle of the selected name. */
     void unlearn() {
         handle = name == null ? handle : RecordView.NO_HANDLE;
     }
 
-    /** Follows the handle of its name. Call it after {@link #matches}, for every record. */
+    /** Clears the handle when it is reclaimed. Call it after {@link #matches}, for every record. */
     void onRecord(final RecordView record) {
         if (record.kind() == RecordView.Kind.FENCE_RECLAIMED && record.handle() == handle) {
             unlearn();

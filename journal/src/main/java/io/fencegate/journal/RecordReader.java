@@ -28,8 +28,8 @@ public final class RecordReader {
      * @param recordGeneration of the record
      * @param position of the record
      * @param locator of the record
-     * @param record filled; its bytes are valid until the next read or append
-     * @return false if this record stands in an older segment, or is damaged: {@link StoredRecords} tell which
+     * @param record receives the record; its bytes are valid until the next read or append
+     * @return false if the record is in an older segment or is damaged; {@link StoredRecords} distinguishes the two
      */
     public boolean read(final long recordGeneration, final long position, final long locator, final RecordView record) {
         final Segment current = segments.current();

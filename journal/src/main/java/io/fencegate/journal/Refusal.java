@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Mutable and reused; not thread-safe.
  */
 public final class Refusal {
-    /** Stands for no handle. */
+    /** The handle of a refusal whose resource has none. */
     public static final int NO_HANDLE = -1;
 
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
@@ -29,12 +29,12 @@ public final class Refusal {
     public Refusal() {}
 
     /**
-     * Fills in who asked for what, and forgets the refusal before.
+     * Sets the request and its verdict, and resets all other fields.
      *
-     * @param verdictCode why it was refused, 1 to 254
+     * @param verdictCode the verdict's code, 1 to 254
      * @param token of the request
      * @param sequence of the write; 0 for an open
-     * @param clientId of the caller
+     * @param clientId of the client that sent the request
      * @return this
      */
     public Refusal request(final int verdictCode, final long token, final long sequence, final long clientId) {
@@ -54,10 +54,10 @@ public final class Refusal {
     }
 
     /**
-     * Fills in the resource where the gateway knows it.
+     * Sets the resource, if it has a handle.
      *
      * @param handle of the resource
-     * @param fenceToken at this moment
+     * @param fenceToken the resource's fence at the time of the refusal
      * @return this
      */
     public Refusal resource(final int handle, final long fenceToken) {
@@ -67,7 +67,7 @@ public final class Refusal {
     }
 
     /**
-     * Fills in the resource where it has no handle.
+     * Sets the name of a resource that has no handle.
      *
      * @param buffer that holds the name
      * @param offset of its first byte
@@ -80,9 +80,9 @@ public final class Refusal {
     }
 
     /**
-     * Fills in what the limit left out.
+     * Sets the number of refusals that the rate limit kept out of the journal.
      *
-     * @param omitted refusals that were not journaled since the last one of this resource, from 0
+     * @param omitted the number since this resource's last journaled refusal
      * @return this
      */
     public Refusal omitted(final int omitted) {
@@ -91,7 +91,8 @@ public final class Refusal {
     }
 
     /**
-     * Sets who sent the request. Both buffers are borrowed, and are used up to their capacity.
+     * Sets the identity of the request's session. Both buffers are referenced, not copied, and are used up to their
+     * capacity.
      *
      * @param label UTF-8, 0 to 128 bytes
      * @param principal 0 to 64 bytes

@@ -121,7 +121,7 @@ public final class Replay {
 
     private static long nanoseconds(final Instant time) {
         final long nanoseconds = TimeUnit.SECONDS.toNanos(time.getEpochSecond());
-        // Where there is no end, or no begin.
+        // Saturate, because an open range uses Instant.MAX or Instant.MIN.
         return nanoseconds > Long.MAX_VALUE - time.getNano() ? Long.MAX_VALUE : nanoseconds + time.getNano();
     }
 
@@ -175,7 +175,7 @@ public final class Replay {
         return open(SystemNanoClock.INSTANCE);
     }
 
-    /** The same, looking for new files by another clock. */
+    /** Opens the journal with the given clock, which paces the checks for new files. */
     JournalReader open(final NanoClock clock) {
         final JournalReader reader = JournalReader.open(directory, filter, mark, isCopy, clock);
         if (isNameless) {

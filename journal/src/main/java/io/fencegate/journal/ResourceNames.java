@@ -6,14 +6,13 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /**
- * The names of resources by handle, packed: a journal may know ten millions.
- *
+ * Resource names by handle, packed into chunks because a journal may have ten million.
  * <pre>
- *   chunk   | length, 1 byte | name | length | name | …      a name never goes over two chunks
- *   places  chunk + 1 (32 bits), offset (24), room for the name (8); 0 for an unknown handle
+ *   chunk   | length, 1 byte | name | length | name | …      a name never spans two chunks
+ *   slot    chunk + 1 (32 bits), offset (24), capacity for the name (8); 0 for an unknown handle
  * </pre>
  *
- * <p>One thread; {@link #put} allocates now and then, never per name.
+ * <p>Not thread-safe. {@link #put} allocates only to grow, not per name.
  */
 final class ResourceNames {
     private static final int CHUNK_LENGTH = 1 << 20;
@@ -38,7 +37,7 @@ final class ResourceNames {
         if (places[handle] == 0) {
             places[handle] = allocate(length);
         } else if ((places[handle] & ROOM_MASK) < length) {
-            // Doubling bounds what a handle takes in all, however often it is renamed.
+            // Rounding up to a power of two bounds a handle's total space, however often it is renamed.
             places[handle] = allocate(BitUtil.findNextPositivePowerOfTwo(length));
         }
         byte[] bytes = chunkOf(handle);
@@ -68,7 +67,7 @@ final class ResourceNames {
         return (int) places[handle] >>> Byte.SIZE;
     }
 
-    /** The name as text; empty where the handle is not known. */
+    /** Returns the name, or an empty string if the handle is unknown. */
     String get(final int handle) {
         if (handle < 0 || handle >= places.length || places[handle] == 0) {
             return "";

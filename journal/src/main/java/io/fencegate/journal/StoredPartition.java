@@ -16,7 +16,7 @@ final class StoredPartition {
 
     private StoredPartition() {}
 
-    /** Returns the file, or nothing if the journal is not partitioned. */
+    /** Returns the file, or empty if the journal is not partitioned. */
     static Optional<Path> find(final Path journal) throws IOException {
         return Stream.of(
                         journal.resolve(FILE_NAME),
@@ -36,7 +36,7 @@ final class StoredPartition {
         }
     }
 
-    /** Durably gives a member the source's partition. */
+    /** Copies the source's partition file, if any, to a member's directory, and syncs it. */
     static void copy(final Path source, final Path memberJournal) throws IOException {
         final Optional<Path> file = find(source);
         if (file.isPresent()) {

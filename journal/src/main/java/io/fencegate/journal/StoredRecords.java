@@ -25,9 +25,9 @@ public final class StoredRecords implements AutoCloseable {
      * @param generation of the record
      * @param position of the record
      * @param locator of the record
-     * @param record filled; its bytes are valid until the next read
-     * @return false if this record is not kept any more
-     * @throws JournalCorruptException if something else stands there
+     * @param record receives the record; its bytes are valid until the next read
+     * @return false if retention has removed the record's segment
+     * @throws JournalCorruptException if the record is damaged, or a different one is stored at the locator
      */
     public boolean read(final long generation, final long position, final long locator, final RecordView record) {
         if (!segments.read(generation, locator, record)) {
@@ -37,7 +37,7 @@ public final class StoredRecords implements AutoCloseable {
         return true;
     }
 
-    /** Closes files that retention has removed, so that the disk has their space back: to be called now and then. */
+    /** Closes the files that retention has removed, which frees their disk space. Call it periodically. */
     public void closeRemoved() {
         segments.closeRemoved();
     }

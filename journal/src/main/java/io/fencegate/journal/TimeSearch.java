@@ -18,10 +18,10 @@ public final class TimeSearch {
     private TimeSearch() {}
 
     /**
-     * A range of positions, with both ends.
+     * An inclusive range of positions.
      *
-     * @param first position
-     * @param last position, or {@link Long#MAX_VALUE}
+     * @param first the first position
+     * @param last the last position, or {@link Long#MAX_VALUE}
      */
     public record Positions(long first, long last) {}
 

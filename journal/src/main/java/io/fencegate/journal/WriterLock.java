@@ -18,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a gateway the only writer of a journal: a lock of the operating system, gone with its process however that ends.
- * The file tells who holds it. As long as the writer is starting it holds a second lock, on a byte far behind the file's end,
- * so that nobody takes for damage what it is about to cut or replace.
+ * Makes a gateway the only writer of a journal, with a file lock that the operating system releases when the process
+ * ends. The file holds the writer's process ID. During start-up the writer also locks a byte far beyond the end of the
+ * file, so that other processes do not report as damage what it is about to truncate or replace.
  *
- * <p>Any thread. Closing any channel of a locked file gives the process's locks on it away, so a second attempt of this
- * process must be refused before it opens the file.
+ * <p>Any thread. Closing any channel of a file releases all of the process's locks on it, so a second attempt from this
+ * process is refused before it opens the file.
  */
 final class WriterLock implements AutoCloseable {
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
@@ -40,7 +40,7 @@ final class WriterLock implements AutoCloseable {
 
     private WriterLock(final Path path, final FileChannel channel) throws IOException {
         fileKey = keyOf(path);
-        // Whoever looks whether it is taken holds it for a moment.
+        // A blocking lock, because checkNotStarting in another process holds it briefly.
         starting = channel.lock(STARTING_OFFSET, 1, false);
         this.path = path;
         this.channel = channel;
@@ -82,7 +82,7 @@ final class WriterLock implements AutoCloseable {
         }
     }
 
-    /** Throws while another process starts on this journal, or cuts it: what looks like damage may be none. */
+    /** Throws while another process is recovering or truncating the journal, when apparent damage may be transient. */
     static synchronized void checkNotStarting(final JournalDirectory directory) {
         if (Files.notExists(directory.writerLock()) || HELD.contains(pathOf(directory))) {
             return;
@@ -98,7 +98,7 @@ final class WriterLock implements AutoCloseable {
         }
     }
 
-    /** The start is done: from now on the journal only grows. */
+    /** Releases the start-up lock. From now on the journal is only appended to. */
     void started() {
         try {
             starting.release();
@@ -108,11 +108,9 @@ final class WriterLock implements AutoCloseable {
     }
 
     /**
-     * Looks once a second whether the locked file still has its name: who finds another one there, or none, takes that for
-     * free, and two gateways write one journal. One thread.
+     * Calls {@link #check} once a second. For one thread only.
      *
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @throws IllegalStateException if it was removed or replaced: stop the process
+     * @param nowNs monotonic time
      */
     void tend(final long nowNs) {
         if (nowNs - lookedNs < LOOK_INTERVAL_NS) {
@@ -123,9 +121,9 @@ final class WriterLock implements AutoCloseable {
     }
 
     /**
-     * Looks whether the locked file still has its name.
+     * Checks that the path still names the locked file. Otherwise a second gateway could lock a new file there.
      *
-     * @throws IllegalStateException if it was removed or replaced
+     * @throws IllegalStateException if the file was removed or replaced; the process must stop
      */
     void check() {
         try {
@@ -145,12 +143,12 @@ final class WriterLock implements AutoCloseable {
                 "the lock file was " + how + ", so another gateway could write this journal too: file=" + path);
     }
 
-    /** Without opening the file: to close it would give the lock away. */
+    /** Does not open the file, because closing it would release the lock. */
     private static Object keyOf(final Path path) throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
     }
 
-    /** By the locked channel: to close another one of this file would give the lock away. */
+    /** Reads through the given channel, because closing another one would release the lock. */
     private static String readPid(final FileChannel channel) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocate(PID_LENGTH);
         channel.read(bytes, 0);

@@ -21,12 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a journal from a copy of it: a file that names its own inode, which no copy has. It is made anew at each start and
- * stop, and once a minute while the journal grows. So a backup that is written over the journal, into the files that are
- * there, names an inode that is gone. Behind a backup that was put back it names the gateway, too: to its clients that is another
- * one, since they may have been told of what the backup does not have.
+ * Distinguishes a journal from a copy of it, by a file that stores its own inode. The file is recreated at each start
+ * and stop, and once a minute while the journal grows. A backup that is restored over the existing files therefore
+ * names an inode that no longer exists.
  *
- * <p>Only for who holds the writer's lock: the thread that opens and closes the journal, and the segment agent's in between.
+ * <p>After a restore the file also stores a new gateway identity, because clients may have seen records that the backup
+ * lacks.
+ *
+ * <p>Requires the writer lock. Used by the thread that opens and closes the journal, and by the segment agent in
+ * between.
  */
 final class WriterOrigin {
     private static final Logger LOGGER = LoggerFactory.getLogger(WriterOrigin.class);
@@ -49,17 +52,12 @@ final class WriterOrigin {
         this.lastUsedMs = lastUsedMs;
     }
 
-    /**
-     * Looks whether the file names itself.
-     *
-     * @param directory of the journal
-     * @return what was found; where inodes do not last, every journal counts as one that was written there
-     */
+    /** Reads the origin file. On a file system without stable inode numbers, every journal counts as original. */
     static WriterOrigin of(final JournalDirectory directory) {
         final Path file = directory.writerOrigin();
         final boolean isAnyOriginal = !FileSystemKind.below(file).hasLastingInodes();
         try {
-            // As bytes: damaged ones need not be text.
+            // A damaged file may not be valid ASCII, and ISO 8859-1 decodes any byte.
             final Matcher text = TEXT.matcher(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
             final boolean isWhole = text.matches();
             final String identity = isWhole ? text.group(2) : null;
@@ -76,10 +74,10 @@ final class WriterOrigin {
     }
 
     /**
-     * A gateway had gone on behind what stands here: from now on this one is another one to its clients. A copy tells the next start
-     * so from the next {@link #renew} on; until then it is known as one.
+     * Gives the gateway a new identity, because the journal was restored to an earlier state. An original stores it at
+     * once. A copy stores it at the next {@link #renew}, and is still recognised as a copy until then.
      *
-     * @throws UncheckedIOException if that cannot be written where the next start would not know
+     * @throws UncheckedIOException if the journal is an original and the file cannot be written
      */
     void onBackup() {
         identity = new SecureRandom().nextLong();
@@ -89,25 +87,29 @@ final class WriterOrigin {
         }
     }
 
-    /** When the journal was last in use, to the minute, as the wall clock said then. @return since 1970; now for a new one */
+    /**
+     * Returns the wall-clock time of the journal's last use, accurate to a minute; for a new journal, the time of
+     * opening.
+     */
     long lastUsedMs() {
         return lastUsedMs;
     }
 
-    /** Who the gateway is to its clients. @param journalId of the journal @return that, unless a backup was put back since */
+    /** Returns the identity that clients see: {@code journalId}, unless a backup was restored. */
     long identity(final long journalId) {
         return identity == 0 ? journalId : identity;
     }
 
-    /** Whether what stands here was written here. @return false for a copy, and before a journal's first start */
+    /** Returns whether the journal was written in this directory; false for a copy, and before the first start. */
     boolean isOriginal() {
         return isOriginal;
     }
 
     /**
-     * Makes the file anew: earlier copies of this journal are known as such from now on. Without space the older one does.
+     * Recreates the file, so that earlier copies of the journal are recognised as copies. If that fails, as on a full
+     * disk, a valid older file stays in effect.
      *
-     * @throws UncheckedIOException if there is none that does
+     * @throws UncheckedIOException if writing fails and there is no valid older file
      */
     void renew() {
         final Path file = directory.writerOrigin();
@@ -137,13 +139,7 @@ final class WriterOrigin {
         }
     }
 
-    /**
-     * Makes the file anew now and then.
-     *
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @param positionLast of the journal
-     * @return work done
-     */
+    /** Renews the file at most once a minute, and only if the journal has grown. Returns the work count. */
     int tend(final long nowNs, final long positionLast) {
         if (positionLast == position || nowNs - renewedNs < INTERVAL_NS) {
             return 0;

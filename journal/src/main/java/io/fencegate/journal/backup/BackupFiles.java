@@ -19,19 +19,14 @@ public final class BackupFiles implements LiveCopy.Target {
     private Path previous;
     private Map<String, Content> reusable = Map.of();
 
-    /**
-     * Writes nothing yet.
-     *
-     * @param directory for the journal's files
-     * @param copier for the files
-     */
+    /** Creates a writer for the backup's journal {@code directory}, without touching any file. */
     public BackupFiles(final Path directory, final FileCopy copier) {
         this.directory = directory;
         this.copier = copier;
     }
 
     /**
-     * Takes the segments that were complete from an earlier backup of the same journal, as hard links.
+     * Hard-links the complete segments of an earlier backup of the same journal, instead of copying them again.
      *
      * @param journal the directory of that backup's journal
      * @param manifest of that backup
@@ -64,12 +59,7 @@ public final class BackupFiles implements LiveCopy.Target {
         } while (!path.equals(directory) && isEmpty(path));
     }
 
-    /**
-     * Adds a file that does not change.
-     *
-     * @param file which keeps its name
-     * @throws IOException if reading or writing fails
-     */
+    /** Copies a file that does not change into the journal's directory, under the same name. */
     public void add(final Path file) throws IOException {
         final String name = file.getFileName().toString();
         files.put(name, copier.copy(file, directory.resolve(name)));

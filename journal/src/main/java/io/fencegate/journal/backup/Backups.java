@@ -24,12 +24,7 @@ public record Backups(Path root) {
     private static final String PREFIX = "backup-";
     private static final String NUMBERED = PREFIX + "\\d{6,9}";
 
-    /**
-     * Locates a backup's journal.
-     *
-     * @param backup its directory
-     * @return the journal's directory
-     */
+    /** Returns the journal directory within a backup. */
     public static Path journalOf(final Path backup) {
         return backup.resolve("journal");
     }
@@ -39,26 +34,17 @@ public record Backups(Path root) {
         return root.resolve("backup.lock");
     }
 
-    /** {@return where a backup is made} */
+    /** {@return the staging directory in which a backup is made} */
     public Path incomplete() {
         return root.resolve("incomplete");
     }
 
-    /**
-     * Checks whether the directory is one backup, and not a series of them.
-     *
-     * @return true if it has a manifest or a journal
-     */
+    /** Returns whether the directory is a single backup and not a series: it has a manifest or a journal. */
     public boolean isOneBackup() {
         return Files.exists(root.resolve(Manifest.FILE_NAME)) || Files.exists(journalOf(root));
     }
 
-    /**
-     * Checks whether the directory has nothing but the entries of one backup.
-     *
-     * @return true if it has at most a manifest and a journal
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns whether the directory has no entries other than a manifest and a journal. */
     public boolean hasOnlyOneBackup() throws IOException {
         return Files.isReadable(root)
                 && names().stream()
@@ -66,44 +52,24 @@ public record Backups(Path root) {
                                 || root.resolve(name).equals(journalOf(root)));
     }
 
-    /**
-     * Checks whether the directory is the target of backups, and not one that merely has a copy of one.
-     *
-     * @return true if it has the lock file and nothing foreign
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns whether the directory is a backup target: it has the lock file and no unrelated entries. */
     public boolean isSeries() throws IOException {
         return Files.exists(lock()) && Files.isReadable(root) && foreignEntry().isEmpty();
     }
 
-    /**
-     * Finds an entry that does not belong here.
-     *
-     * @return its name, if there is one
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns the name of an entry that does not belong in a backup target, if there is one. */
     public Optional<String> foreignEntry() throws IOException {
         return names().stream()
                 .filter(name -> !name.matches(NUMBERED + "|backup\\.lock|incomplete|lost\\+found"))
                 .findFirst();
     }
 
-    /**
-     * Finds the newest backup.
-     *
-     * @return its directory, if there is one
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns the directory of the newest backup, if there is one. */
     public Optional<Path> newest() throws IOException {
         return Optional.of(lastNumber()).filter(number -> number > 0).map(this::numbered);
     }
 
-    /**
-     * Names the next backup.
-     *
-     * @return a directory that does not exist yet
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns the directory for the next backup, which does not exist yet. */
     public Path next() throws IOException {
         return numbered(lastNumber() + 1);
     }

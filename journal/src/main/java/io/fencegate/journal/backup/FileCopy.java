@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Internal: copies files byte by byte, so that they share no blocks, and syncs and checksums them. Runs of zeros become holes.
+ * Internal: copies, checksums and syncs files. It reads and writes the data, so that a copy shares no blocks with its
+ * source. Runs of zeros become holes.
  *
  * <p>Not thread-safe.
  */
@@ -37,14 +38,7 @@ public final class FileCopy {
         this.progress = progress;
     }
 
-    /**
-     * Copies a whole file.
-     *
-     * @param from an existing file
-     * @param to a new file; its directories are made
-     * @return what was copied
-     * @throws IOException if reading or writing fails
-     */
+    /** Copies a whole file to a new one, creating its parent directories. Returns the length and checksum. */
     public Content copy(final Path from, final Path to) throws IOException {
         try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ)) {
             return copy(source, new byte[0], Long.MAX_VALUE, source.size(), to);
@@ -78,13 +72,7 @@ public final class FileCopy {
         return new Content(length, (int) crc.getValue());
     }
 
-    /**
-     * Reads a file that is not copied.
-     *
-     * @param file to read
-     * @return what it holds
-     * @throws IOException if reading fails
-     */
+    /** Returns a file's length and checksum without copying it. */
     public Content checksum(final Path file) throws IOException {
         final CRC32C crc = new CRC32C();
         try (FileChannel source = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -100,12 +88,7 @@ public final class FileCopy {
         return bytesRead;
     }
 
-    /**
-     * Syncs the names in a tree of directories.
-     *
-     * @param root of the tree
-     * @throws IOException if a sync fails
-     */
+    /** Syncs every directory in a tree. */
     public static void syncDirectories(final Path root) throws IOException {
         try (Stream<Path> tree = Files.walk(root)) {
             for (final Path directory : tree.filter(Files::isDirectory).toList()) {
@@ -114,14 +97,7 @@ public final class FileCopy {
         }
     }
 
-    /**
-     * Reads the start of a text file, however long the file is.
-     *
-     * @param file to read
-     * @param lengthMax in bytes
-     * @return one character for each byte
-     * @throws IOException if reading fails
-     */
+    /** Reads at most {@code lengthMax} bytes from the start of a file, as one character per byte. */
     public static String readStart(final Path file, final int lengthMax) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(lengthMax), StandardCharsets.ISO_8859_1);

@@ -22,19 +22,18 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: copies a journal that is being written, as a power loss could have left it. The order matters:
- *
+ * Internal: copies a journal that is being written, in a state that power loss could have left. The order matters:
  * <ol>
- *   <li>The segments are listed and opened first, so retention cannot take them away.
- *   <li>Then the start of history is fixed, and then the checkpoint, which is therefore not before it.
- *   <li>Then the fence log's synced positions and its end are fixed, so they are not after the last record. A later
- *       reclaim would drop a record whose deletion the copy lacks. Recovery takes later fences from the records.
- *   <li>Then the last record is chosen, and nothing after it is copied, so the records have no holes.
+ * <li>The segments are listed and opened first, so retention cannot remove their data.
+ * <li>The start of history is captured, and then the checkpoint, which is therefore not older.
+ * <li>The fence log's synced positions and end are captured next, so they are not after the last record. A later
+ * reclaim would drop a record whose deletion the copy lacks. Recovery takes later fences from the records.
+ * <li>The last record is chosen, and nothing after it is copied, so the records have no holes.
  * </ol>
  *
  * <p>If retention removes a segment that was not open yet, or the gateway restarts, these steps are repeated. Complete
- * segments are copied only once, so a later round has only the newest ones left. A truncation in between can still spoil
- * the copy, so the caller verifies it. Used once.
+ * segments are copied only once, so a later round has only the newest ones left. A concurrent truncation can still
+ * corrupt the copy, so the caller verifies it. Each instance makes one copy.
  */
 public final class LiveCopy {
     /** The most segments that are held open at once. Each takes two file descriptors. */
@@ -70,11 +69,9 @@ public final class LiveCopy {
      */
     public record SourceFile(String name, FileChannel channel, byte[] head) {
         /**
-         * Measures what a copy needs: all of a file, but of a segment neither preallocated space nor a tailer's hole.
+         * Returns the length of the copy in bytes. For a segment it excludes preallocated space and a tailer's hole.
          *
-         * @param end the offset from which its bytes are not copied, or {@link Long#MAX_VALUE} for a complete file
-         * @return the length of the copy, in bytes
-         * @throws IOException if reading fails
+         * @param end the offset from which bytes are not copied, or {@link Long#MAX_VALUE} for a complete file
          */
         public long length(final long end) throws IOException {
             if (!name.endsWith(JournalDirectory.QUEUE_FILE)) {
@@ -89,12 +86,7 @@ public final class LiveCopy {
     /** Finds the journal's current end. */
     @FunctionalInterface
     public interface EndFinder {
-        /**
-         * Finds the last record.
-         *
-         * @return where it ends, or null if retention has overtaken the search
-         * @throws IOException if reading fails
-         */
+        /** Returns the end of the last record, or null if retention has overtaken the search. */
         End find() throws IOException;
     }
 
@@ -103,18 +95,11 @@ public final class LiveCopy {
         /**
          * Copies a file.
          *
-         * @param file to copy
-         * @param end the offset from which its bytes must not be copied, or {@link Long#MAX_VALUE} for a complete file
-         * @throws IOException if reading or writing fails
+         * @param end the offset from which bytes must not be copied, or {@link Long#MAX_VALUE} for a complete file
          */
         void copy(SourceFile file, long end) throws IOException;
 
-        /**
-         * Discards a file that an earlier round copied. A file of that name may be copied again.
-         *
-         * @param name its path within the journal
-         * @throws IOException if that fails
-         */
+        /** Discards a file that an earlier round copied, by its path within the journal. It may be copied again. */
         void discard(String name) throws IOException;
     }
 
@@ -128,12 +113,6 @@ public final class LiveCopy {
         }
     }
 
-    /**
-     * Copies nothing yet.
-     *
-     * @param source the journal
-     * @param target receives its files
-     */
     public LiveCopy(final Path source, final Target target) {
         this.source = new JournalDirectory(source);
         this.target = target;
@@ -204,7 +183,10 @@ public final class LiveCopy {
         return segments;
     }
 
-    /** Adds the segments that were begun after the listing, whether or not they still exist. */
+    /**
+     * Returns the segments up to {@code last}, including those created after the listing, even if they were removed
+     * since.
+     */
     private static SortedSet<Segment> upTo(final Segment last, final SortedSet<Segment> listed) {
         final SortedSet<Segment> wanted = new TreeSet<>(listed.headSet(last));
         Segment segment = last;
@@ -285,7 +267,7 @@ public final class LiveCopy {
         FileBytes.fill(ByteBuffer.wrap(file.head), file.channel, 0);
     }
 
-    /** Everything before a written byte is written too, so later files are measured first. */
+    /** Measures the files from last to first, because everything before a written byte is written too. */
     private long[] measureState() throws IOException {
         final long[] ends = new long[openState.size()];
         for (int i = ends.length - 1; i >= 0; i--) {

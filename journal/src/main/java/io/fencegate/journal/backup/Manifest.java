@@ -13,9 +13,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Internal: lists the files of a whole backup. It is written last, and ends with its own checksum.
+ * Internal: lists the files of a complete backup. It is written last, and ends with its own checksum.
  *
- * @param journalId of the journal
  * @param position of the last record
  * @param files by path within the journal
  */
@@ -32,20 +31,12 @@ public record Manifest(long journalId, long position, Map<String, Content> files
     private static final Pattern FILE =
             Pattern.compile("(?m)^file ([0-9a-f]{8}) (\\d{1,18}) (\\w[\\w.-]*(?:/\\w[\\w.-]*){0,8})$");
 
-    /**
-     * What a file holds.
-     *
-     * @param length in bytes
-     * @param crc its CRC-32C
-     */
+    /** A file's length in bytes and its CRC-32C. */
     public record Content(long length, int crc) {}
 
     /**
-     * Reads a backup's manifest.
+     * Reads the manifest in a backup's directory.
      *
-     * @param backup its directory
-     * @return the manifest
-     * @throws IOException if it cannot be read
      * @throws JournalCorruptException if it is missing, damaged or too long
      */
     public static Manifest read(final Path backup) throws IOException {
@@ -75,13 +66,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
         return new Manifest(HexFormat.fromHexDigitsToLong(head.group(1)), Long.parseLong(head.group(2)), files);
     }
 
-    /**
-     * Checks whether a directory has a file that begins like a manifest.
-     *
-     * @param backup the directory
-     * @return true if it has, whether or not the rest is intact
-     * @throws IOException if the file cannot be read
-     */
+    /** Returns whether a directory has a file that starts like a manifest, even if the rest is damaged. */
     public static boolean isIn(final Path backup) throws IOException {
         final Path file = backup.resolve(FILE_NAME);
         return Files.isRegularFile(file)
@@ -94,12 +79,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
         return files.values().stream().mapToLong(Content::length).sum();
     }
 
-    /**
-     * Writes and syncs the manifest.
-     *
-     * @param backup its directory
-     * @throws IOException if that fails
-     */
+    /** Writes the manifest to a backup's directory, and syncs it. */
     public void write(final Path backup) throws IOException {
         final StringBuilder body =
                 new StringBuilder(FORMAT + "journalId " + HEX.toHexDigits(journalId) + "\nposition " + position + "\n");

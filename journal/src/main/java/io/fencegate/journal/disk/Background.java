@@ -7,18 +7,18 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Keeps threads that work for a gateway in the background from holding up its line. Where fewer cores than busy threads are,
- * one that works on and on keeps another waiting for a whole time slice of the scheduler, 3 to 4 ms; so those that say that
- * they are in the background rest after every short step, and the line has its core again.
+ * Keeps a gateway's background threads from delaying its event loop. With more busy threads than cores, a thread that
+ * never pauses can hold the event loop's core for a scheduler time slice of 3 to 4 ms. A thread that has called
+ * {@link #enter} therefore parks briefly after each short step of work.
  *
- * <p>Whatever takes long asks for a rest again and again. On other threads, as those that start a gateway or audit a journal,
- * that does nothing.
+ * <p>Long operations call {@link #rest} regularly. On other threads, such as those that start a gateway or verify a
+ * journal, that call does nothing.
  */
 public final class Background {
-    /** So many bytes of a file are made, mapped or unmapped in a short step. */
+    /** The bytes of a file to allocate, map or unmap in one step. */
     public static final int STEP_LENGTH = 32 << 10;
 
-    /** After so much work a rest is due. */
+    /** The working time after which a thread pauses. */
     static final long STEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private static final ThreadLocal<Background> CURRENT = new ThreadLocal<>();
@@ -36,17 +36,18 @@ public final class Background {
     }
 
     /**
-     * From now on this thread is in the background.
+     * Registers the calling thread as a background thread.
      *
-     * @param restUs how long it rests after each 100 µs of work, in microseconds: the less its work is in a hurry, the longer.
-     *     Where cores are few it takes longer until it has one again
-     * @param isHurried whether the line will soon have to wait for what this thread does: then it does not rest
+     * @param restUs the pause after each 100 µs of work, in microseconds; it lasts longer if no core is free afterwards
+     * @param isHurried returns true while the event loop will soon need this thread's work, which suspends the pauses
      */
     public static void enter(final long restUs, final BooleanSupplier isHurried) {
         CURRENT.set(new Background(TimeUnit.MICROSECONDS.toNanos(restUs), isHurried, SystemNanoClock.INSTANCE));
     }
 
-    /** This thread had nothing to do until now, and somebody may wait for what it does first: no rest is due yet. */
+    /**
+     * Restarts the calling thread's working time after it was idle, so that its first step is not delayed by a pause.
+     */
     public static void wake() {
         final Background current = CURRENT.get();
         if (current != null) {
@@ -54,7 +55,7 @@ public final class Background {
         }
     }
 
-    /** Leaves the core to others for a moment, if this thread is in the background and has worked for a while. */
+    /** Parks the calling thread briefly, if it is a background thread and a pause is due. */
     public static void rest() {
         final Background current = CURRENT.get();
         if (current != null && current.isRestDue()) {

@@ -5,23 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Reads files piece by piece.
- *
- * <p>Functions without state or garbage; any thread.
- */
+/** Reads files in blocks. Stateless, and does not allocate. */
 public final class FileBytes {
     private FileBytes() {}
 
     /**
-     * Fills a buffer up to its limit, or to the file's end: one read may bring less than it was asked for. A thread in the
-     * {@link Background} may rest before.
+     * Fills an empty buffer from a file offset, up to the buffer's limit or the end of the file. A {@link Background}
+     * thread may pause first.
      *
-     * @param bytes empty
-     * @param channel of the file
-     * @param offset in the file from which to read
-     * @return bytes that were read, from 0
-     * @throws IOException if the file cannot be read
+     * @return the number of bytes read
      */
     public static int fill(final ByteBuffer bytes, final FileChannel channel, final long offset) throws IOException {
         Background.rest();
@@ -32,13 +24,7 @@ public final class FileBytes {
         return bytes.position();
     }
 
-    /**
-     * Finds the last byte that is not 0: what follows is space that nobody has written.
-     *
-     * @param bytes that were read
-     * @param length of them
-     * @return offset behind that byte; 0 if all are 0
-     */
+    /** Returns the offset after the last non-zero byte among the first {@code length}, or 0 if all are zero. */
     public static int usedIn(final UnsafeBuffer bytes, final int length) {
         int end = length;
         while (end >= Long.BYTES && bytes.getLong(end - Long.BYTES) == 0) {

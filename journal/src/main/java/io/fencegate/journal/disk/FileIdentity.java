@@ -11,15 +11,15 @@ import net.openhft.posix.PosixAPI;
 import org.agrona.BufferUtil;
 
 /**
- * What a file has and no copy of it: the number of its inode, and the version of that. The number alone does not do: who
- * deletes a file and puts a copy in its place is often given the same one.
+ * Identifies a file by its inode number and inode version, which no copy shares. The number alone is not enough: a copy
+ * that replaces a deleted file often reuses it.
  *
- * <p>Pure functions; any thread but the line's.
+ * <p>Stateless. Makes system calls, so the event loop must not use it.
  */
 public final class FileIdentity {
     private static final int READ_ONLY = 0;
 
-    /** FS_IOC_GETVERSION of machines with 64 bits. */
+    /** {@code FS_IOC_GETVERSION} on 64-bit platforms. */
     private static final long GET_VERSION = 0x8008_7601L;
 
     static final CLibrary LIBRARY = LibraryLoader.create(CLibrary.class)
@@ -27,25 +27,15 @@ public final class FileIdentity {
 
     private FileIdentity() {}
 
-    /** The one function that is needed. */
+    /** The binding to the C library. */
     public interface CLibrary {
-        /**
-         * Asks a file system about a file.
-         *
-         * @param descriptor of the file
-         * @param request what is asked
-         * @param address of the answer
-         * @return 0 if it answered
-         */
+        /** Calls {@code ioctl(2)} with the address of its argument. Returns 0 on success. */
         int ioctl(int descriptor, long request, long address);
     }
 
     /**
-     * Tells a file's identity. Opens and closes it, which gives away all locks that this process has on it.
-     *
-     * @param file that exists
-     * @return inode and version, 0 for a version where the file system has none
-     * @throws IOException if the file cannot be read
+     * Returns a file's identity as {@code INODE.VERSION}; the version is 0 if the file system has none. This opens and
+     * closes the file, which releases all of this process's locks on it.
      */
     public static String of(final Path file) throws IOException {
         final long inode = ((Number) Files.getAttribute(file, "unix:ino")).longValue();

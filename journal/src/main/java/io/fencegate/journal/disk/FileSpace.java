@@ -11,9 +11,9 @@ import net.openhft.posix.PosixAPI;
 import org.agrona.BufferUtil;
 
 /**
- * Makes files whose space is theirs from the beginning: a store into a mapped file that finds no space kills the process.
+ * Preallocates files, because a store to a mapped page that has no disk space kills the process.
  *
- * <p>Pure functions; any thread but the line's.
+ * <p>Stateless. Blocks on I/O, so the event loop must not use it.
  */
 public final class FileSpace {
     private static final int READ_WRITE = 2;
@@ -24,12 +24,10 @@ public final class FileSpace {
     private FileSpace() {}
 
     /**
-     * Refuses what would take space that is left alone.
+     * Checks that {@code length} more bytes fit on a directory's disk.
      *
-     * @param directory on the disk
-     * @param length that is wanted, in bytes
-     * @param freeFloorBytes space of the disk that must stay free
-     * @throws IOException if there is too little
+     * @param freeFloorBytes the disk reserve: bytes to leave free
+     * @throws IOException if free space would fall below the reserve
      */
     public static void check(final Path directory, final long length, final long freeFloorBytes) throws IOException {
         if (Files.getFileStore(directory).getUsableSpace() - length < freeFloorBytes) {
@@ -38,11 +36,9 @@ public final class FileSpace {
     }
 
     /**
-     * Makes a file of zeros.
+     * Creates a file of zeros with {@code length} bytes allocated.
      *
-     * @param file that does not exist
-     * @param length in bytes, all of them allocated
-     * @throws IOException if there is no space, or the file cannot be made
+     * @throws IOException if there is no space, or the file cannot be created
      */
     public static void allocate(final Path file, final long length) throws IOException {
         Files.createFile(file);
@@ -51,10 +47,8 @@ public final class FileSpace {
     }
 
     /**
-     * Asks the file system to overwrite a file in place, as {@code chattr +C} does. Otherwise btrfs needs new space for each
-     * write to an allocated block. Other file systems ignore or refuse the request, which is no error.
-     *
-     * @param file that is still empty
+     * Sets an empty file to be overwritten in place, as {@code chattr +C} does. Otherwise btrfs needs new space for
+     * each write to an allocated block. Other file systems ignore or refuse the request, which is not an error.
      */
     public static void disableCopyOnWrite(final Path file) {
         final PosixAPI posix = PosixAPI.posix();
@@ -75,15 +69,13 @@ public final class FileSpace {
     }
 
     /**
-     * Puts zeros behind a file's end.
+     * Extends a file with zeros, so that at least {@code length} bytes are allocated.
      *
-     * @param file that exists
-     * @param length that it has at least afterwards, in bytes, all of them allocated
      * @throws IOException if there is no space
      */
     public static void extend(final Path file, final long length) throws IOException {
         if (!reserve(file, length)) {
-            // Not every file system can reserve; one that cannot says here whether it has the space.
+            // Not every file system supports fallocate. Writing zeros also reports a full disk.
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 writeZeros(channel, length);
             }
@@ -112,7 +104,7 @@ public final class FileSpace {
                 return false;
             }
             reserved += stepLength;
-            // A disk's file system notes what is reserved, whatever its length; one in memory fills every page of it.
+            // On a disk, fallocate only updates metadata and steps can grow. On tmpfs it fills every page.
             final boolean isQuick = System.nanoTime() - beginNs < Background.STEP_NS;
             stepLength = isQuick || stepLength == Background.STEP_LENGTH ? 2 * stepLength : Background.STEP_LENGTH;
             Background.rest();

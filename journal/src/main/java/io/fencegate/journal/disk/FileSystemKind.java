@@ -9,11 +9,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What the file system below a journal can be trusted with. One over a network is refused: its lock is given away when
- * the connection is lost, so that two gateways would write one journal, and a page that it could not bring to its server
- * is not always told.
+ * The properties of a journal's file system. Network file systems are refused: a lost connection releases their locks,
+ * so that two gateways could write one journal, and they do not always report a failed write-back.
  *
- * <p>Pure but for {@link #below}; any thread.
+ * <p>Immutable. Only {@link #below} does I/O.
  */
 public final class FileSystemKind {
     private static final Set<String> REMOTE = Set.of(
@@ -43,22 +42,13 @@ public final class FileSystemKind {
 
     private final String type;
 
-    /**
-     * A kind by its name.
-     *
-     * @param type as the kernel lists it among its mounts
-     */
+    /** Creates the kind for a type name from the kernel's mount table. */
     public FileSystemKind(final String type) {
         final String lower = type.toLowerCase(Locale.ROOT);
         this.type = lower.startsWith(FUSE) ? lower.substring(FUSE.length()) : lower;
     }
 
-    /**
-     * The file system that a directory is on, or will be.
-     *
-     * @param directory that may be missing
-     * @return its kind
-     */
+    /** Returns the file system that a directory is on, or will be on once it is created. */
     public static FileSystemKind below(final Path directory) {
         Path existing = directory.toAbsolutePath();
         while (Files.notExists(existing) && existing.getParent() != null) {
@@ -72,10 +62,10 @@ public final class FileSystemKind {
     }
 
     /**
-     * Refuses what would break a promise.
+     * Checks that the file system can hold a journal.
      *
-     * @param directory of the journal
-     * @throws JournalForeignException if the file system is one over a network
+     * @param directory the journal directory, for the error message
+     * @throws JournalForeignException if it is a network file system
      */
     public void check(final Path directory) {
         if (REMOTE.contains(type)) {
@@ -86,18 +76,19 @@ public final class FileSystemKind {
         }
     }
 
-    /** Its name. @return as the kernel lists it */
     @Override
     public String toString() {
         return type;
     }
 
-    /** Whether a write to an allocated block may need new space. @return false if unsure */
+    /** Returns whether a write to an allocated block may need new space; false for unknown types. */
     public boolean isCopyOnWrite() {
         return COPY_ON_WRITE.contains(type);
     }
 
-    /** Whether a file keeps its inode's number for life, so that a copy is known by another one. @return false if unsure */
+    /**
+     * Returns whether inode numbers are stable, so that they distinguish a file from its copy; false for unknown types.
+     */
     public boolean hasLastingInodes() {
         return WITH_LASTING_INODES.contains(type);
     }

@@ -22,27 +22,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where in a journal's directory everything stands.
- *
+ * The layout of a journal's directory.
  * <pre>
- *   writer.lock            held by the gateway that writes
- *   writer.origin          names its own inode, which no copy has, and the gateway, if it is another one since a backup
- *   checkpoint.lock        held by whoever puts a checkpoint in its place
- *   checkpoint-000000000003    identity, every resource up to a position; its presence makes this a journal
- *   fence-000000000003.log     fences raised since, synced position; goes on in fence-000000000004.log
- *   ….new                      a file that is being made; worthless once its writer is gone
- *   trimmed-000000000812       every resource where the history begins that retention has kept
- *   gen-000000000001/      one run of the gateway, never appended to by a later one
+ *   writer.lock                locked by the writing gateway
+ *   writer.origin              its own inode, to detect copies; after a restore also the gateway's identity
+ *   checkpoint.lock            locked while a checkpoint is replaced
+ *   checkpoint-000000000003    every resource's state at one position; marks the directory as a journal
+ *   fence-000000000003.log     fences raised since, and the synced position; continued in the next number
+ *   ….new                      a temporary file; garbage once its writer has exited
+ *   trimmed-000000000812       after retention: every resource's state at the start of history
+ *   gen-000000000001/          a generation: one run of the gateway
  *   gen-000000000002/
- *     seg-000001/          one Chronicle queue of one file each
+ *     seg-000001/              a segment: a Chronicle queue of one file
  *     seg-000002/
- *   aside/                 copies of what was cut
+ *   aside/                     copies of truncated data
  * </pre>
  *
- * <p>Immutable; any thread.
+ * <p>Immutable.
  */
 public final class JournalDirectory {
-    /** Name of the only file of a segment's queue: Chronicle names it by a time, and that of a segment stands still. */
+    /** The name of a segment's only queue file. Chronicle derives it from the queue's clock, which is fixed. */
     public static final String QUEUE_FILE = "20000101F.cq4";
 
     private static final Pattern GENERATION = Pattern.compile("gen-(\\d{12})");
@@ -55,90 +54,74 @@ public final class JournalDirectory {
 
     private final Path root;
 
-    /**
-     * Names the directory; touches nothing.
-     *
-     * @param root of the journal
-     */
+    /** Creates the layout without touching any file. */
     public JournalDirectory(final Path root) {
         this.root = root;
     }
 
-    /** The directory itself. @return its path */
     public Path root() {
         return root;
     }
 
-    /** Held by the gateway that writes. @return path of the lock file */
+    /** Returns the file that the writing gateway locks. */
     public Path writerLock() {
         return root.resolve("writer.lock");
     }
 
-    /** Held by whoever puts a checkpoint in its place, for that moment. @return path of the lock file */
+    /** Returns the file that is locked while a checkpoint is replaced. */
     public Path checkpointLock() {
         return root.resolve("checkpoint.lock");
     }
 
-    /** Tells the journal from a copy of it. @return path of the file */
+    /** Returns the file that distinguishes the journal from a copy. */
     public Path writerOrigin() {
         return root.resolve("writer.origin");
     }
 
-    /**
-     * A file of the fence log.
-     *
-     * @param number from 1
-     * @return its path
-     */
+    /** Returns the path of a fence log file. Numbers start at 1. */
     public Path fenceLog(final long number) {
         return root.resolve(String.format(Locale.ROOT, "fence-%012d.log", number));
     }
 
     /**
-     * A checkpoint: what the files of the fence log below its number, and the journal up to its position told.
-     *
-     * @param number of the first file of the fence log that is read behind it
-     * @return its path
+     * Returns the path of a checkpoint. It summarises the records up to its position, and the fence log files below its
+     * number.
      */
     public Path checkpoint(final long number) {
         return root.resolve(String.format(Locale.ROOT, "checkpoint-%012d", number));
     }
 
-    /** Files of the fence log. @return their numbers, rising */
+    /** Returns the numbers of the fence log files, in ascending order. */
     public List<Long> fenceLogs() {
         return numbers(FENCE_LOG);
     }
 
-    /** Checkpoints: the last one counts. @return their numbers, rising */
+    /** Returns the numbers of the checkpoints, in ascending order. The last one applies. */
     public List<Long> checkpoints() {
         return numbers(CHECKPOINT);
     }
 
-    /** The checkpoint that counts. @return its number, 0 if there is none */
+    /** Returns the number of the current checkpoint, or 0 if there is none. */
     public long checkpointLast() {
         return last(checkpoints());
     }
 
     /**
-     * What retention has left of the history up to a position: every resource as it was there.
-     *
-     * @param position behind which history is kept
-     * @return its path
+     * Returns the path of the file that holds every resource's state at a position, after which history is retained.
      */
     public Path trimmed(final long position) {
         return root.resolve(String.format(Locale.ROOT, "trimmed-%012d", position));
     }
 
-    /** Positions behind which history was kept: the last one counts. @return rising; empty if nothing was ever removed */
+    /**
+     * Returns the positions of the {@code trimmed} files, in ascending order. The last one applies; the list is empty
+     * if retention has removed nothing.
+     */
     public List<Long> trimmed() {
         return numbers(TRIMMED);
     }
 
-    /**
-     * Removes files that were being made when their writer ended. Whoever holds the writer's lock.
-     *
-     * @throws IOException if they cannot be removed
-     */
+    /** Removes the temporary files of interrupted writers. Requires the writer lock. */
     public void removeUnfinished() throws IOException {
         for (final Path path : list(root)) {
             if (path.getFileName().toString().endsWith(".new")) {
@@ -147,41 +130,27 @@ public final class JournalDirectory {
         }
     }
 
-    /**
-     * Where a file is made before it takes its place.
-     *
-     * @param path of the file
-     * @return another path in the same directory
-     */
+    /** Returns the temporary path at which a file is written before it is renamed to {@code path}. */
     public static Path fresh(final Path path) {
         return path.resolveSibling(path.getFileName() + ".new");
     }
 
-    /** Copies of what was cut. @return path of the directory */
+    /** Returns the directory for copies of truncated data. */
     public Path aside() {
         return root.resolve("aside");
     }
 
-    /**
-     * Queue of a generation.
-     *
-     * @param generation from 1
-     * @return path of its directory
-     */
+    /** Returns a generation's directory. Numbers start at 1. */
     public Path generation(final long generation) {
         return root.resolve(String.format(Locale.ROOT, "gen-%012d", generation));
     }
 
-    /**
-     * Generations that have a directory.
-     *
-     * @return their numbers, rising
-     */
+    /** Returns the numbers of the generations that have a directory, in ascending order. */
     public List<Long> generations() {
         return numbers(GENERATION);
     }
 
-    /** The generation that was begun last. @return its number, 0 if there is none */
+    /** Returns the highest generation that has a directory, or 0 if there is none. */
     public long generationLast() {
         return last(generations());
     }
@@ -199,33 +168,19 @@ public final class JournalDirectory {
                 .toList();
     }
 
-    /**
-     * Directory of a segment's queue.
-     *
-     * @param generation from 1
-     * @param segment from 1
-     * @return its path
-     */
+    /** Returns a segment's directory. Numbers start at 1 in each generation. */
     public Path segment(final long generation, final int segment) {
         return generation(generation).resolve(String.format(Locale.ROOT, "seg-%06d", segment));
     }
 
-    /**
-     * The file that holds a segment's records.
-     *
-     * @param generation from 1
-     * @param segment from 1
-     * @return its path
-     */
+    /** Returns the file that holds a segment's records. */
     public Path segmentFile(final long generation, final int segment) {
         return segment(generation, segment).resolve(QUEUE_FILE);
     }
 
     /**
-     * Segments of a generation that have a directory, used or only prepared.
-     *
-     * @param generation from 1
-     * @return their numbers, rising; empty if there is no such generation
+     * Returns the numbers of a generation's segments in ascending order, including preallocated ones. The list is empty
+     * if the generation does not exist.
      */
     public List<Integer> segments(final long generation) {
         final Path directory = generation(generation);
@@ -239,13 +194,7 @@ public final class JournalDirectory {
                 : List.of();
     }
 
-    /**
-     * Removes a segment.
-     *
-     * @param generation from 1
-     * @param segment that nobody needs any more; it need not exist, and another process may be removing it
-     * @throws IOException if it cannot be removed
-     */
+    /** Removes a segment. It need not exist, and another process may be removing it too. */
     public void deleteSegment(final long generation, final int segment) throws IOException {
         final Path directory = segment(generation, segment);
         if (Files.isDirectory(directory)) {
@@ -257,9 +206,9 @@ public final class JournalDirectory {
     }
 
     /**
-     * Whether a journal was ever made here.
+     * Checks whether the directory holds a journal.
      *
-     * @return false if the directory is missing, or holds nothing that a first start could not have left
+     * @return false if it is missing, or holds only files that an interrupted first start could have left
      * @throws JournalForeignException if it holds something else
      * @throws UncheckedIOException if it cannot be read
      */
@@ -285,10 +234,8 @@ public final class JournalDirectory {
     }
 
     /**
-     * Makes the directory where it is missing, and brings the names that lead to it to disk. Others than its owner and group do
-     * not get in: who reads the seals in there can pass for the holder.
-     *
-     * @throws IOException if it cannot be made
+     * Creates the directory if it is missing, and syncs the new directory entries. A new directory is accessible only
+     * to its owner and group, because anyone who reads the seals in it can impersonate a holder.
      */
     public void make() throws IOException {
         final Deque<Path> missing = new ArrayDeque<>();
@@ -307,19 +254,14 @@ public final class JournalDirectory {
         }
     }
 
-    /**
-     * Brings the names in a directory to disk.
-     *
-     * @param directory whose entries were changed
-     * @throws IOException if the sync failed
-     */
+    /** Syncs a directory's entries. */
     public static void sync(final Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
-    /** A directory that is missing has no files: retention may just have removed it. */
+    /** Treats a missing directory as empty, because retention may just have removed it. */
     private static List<Path> list(final Path directory) {
         try (Stream<Path> paths = Files.list(directory)) {
             return paths.sorted().toList();
