@@ -25,12 +25,12 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * A checkpoint's file: read in order, or written whole.
+ * Reads a checkpoint file sequentially, or writes a complete one.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class CheckpointFile implements AutoCloseable {
-    /** A temporary file is its owner's alone; whoever may read the journal may read its checkpoints. */
+    /** A temporary file is private to its owner by default, but every reader of the journal needs its checkpoints. */
     private static final FileAttribute<?> AS_OTHERS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw-rw-"));
 
@@ -46,7 +46,7 @@ final class CheckpointFile implements AutoCloseable {
         this.window = window;
     }
 
-    /** Opens a checkpoint and verifies its beginning. */
+    /** Opens a checkpoint and verifies its header. */
     static CheckpointFile open(final Path path) throws IOException {
         final CheckpointFile file = new CheckpointFile(FileWindow.open(path));
         try {
@@ -58,7 +58,7 @@ final class CheckpointFile implements AutoCloseable {
         }
     }
 
-    /** Whether anything in it has not the right checksum, or is missing. */
+    /** Returns whether any message in the file is missing or has a wrong checksum. */
     static boolean isDamaged(final Path path) throws IOException {
         try (FileWindow window = FileWindow.open(path)) {
             if (window.find(HEADER_OFFSET) < 0) {
@@ -114,7 +114,7 @@ final class CheckpointFile implements AutoCloseable {
         return checkpoint;
     }
 
-    /** Reads the next resource; false at the end, or where no intact one stands. */
+    /** Reads the next resource. Returns false at the end, or at a damaged entry. */
     boolean next(final FenceState resource) {
         final int index = window.find(offset);
         final MessageHeaderDecoder header = window.header();
@@ -146,10 +146,13 @@ final class CheckpointFile implements AutoCloseable {
         window.close();
     }
 
-    /** Writes a checkpoint, whole and on disk, into a file beside a path whose place it has yet to take. */
+    /**
+     * Writes and syncs a checkpoint in a temporary file beside {@code path}. Returns that file, for the caller to
+     * rename.
+     */
     static Path write(final Path path, final long journalId, final Checkpoint checkpoint, final FenceLedger ledger)
             throws IOException {
-        // A command and a gateway may be writing one each.
+        // The name must be unique, because a command and a gateway may each be writing a checkpoint.
         final Path fresh = Files.createTempFile(path.getParent(), path.getFileName() + "-", ".new", AS_OTHERS);
         try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
             final EntryEncoder encoder = new EntryEncoder();

@@ -15,16 +15,18 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Puts a checkpoint in the place of an older one, and removes what it replaces.
+ * Replaces the checkpoint atomically, and removes the files that the new one makes obsolete.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class CheckpointReplacement implements CheckpointSteps {
     private final JournalDirectory directory;
     private final long journalId;
     private final long numberKnown;
 
-    /** Replaces checkpoints up to a number, and of that number only one that tells of less. */
+    /**
+     * A checkpoint is not replaced if its number is above {@code numberKnown}, or is equal and its position is higher.
+     */
     CheckpointReplacement(final JournalDirectory directory, final long journalId, final long numberKnown) {
         this.directory = directory;
         this.journalId = journalId;
@@ -47,11 +49,11 @@ final class CheckpointReplacement implements CheckpointSteps {
     }
 
     /**
-     * Nobody else looks at the last checkpoint until this one is there: whoever was held up while it wrote would put an older
-     * one in a newer one's place, whose records retention may have removed.
+     * Checks and renames under a lock. Otherwise a delayed writer could overwrite a newer checkpoint with an older one,
+     * whose records retention may have removed.
      */
     private void replaceBy(final Path fresh, final Path path, final long position) throws IOException {
-        // A process has its locks once, whatever the number of its threads.
+        // A file lock belongs to the whole process, so it does not exclude other threads.
         synchronized (CheckpointReplacement.class) {
             try (FileChannel channel =
                     FileChannel.open(directory.checkpointLock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -21,9 +21,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Puts one message of the fence log together, checksum included, in its own memory.
+ * Encodes one fence log or checkpoint message, with its checksum, into a reused buffer that is valid until the next
+ * call.
  *
- * <p>One thread; no method allocates. The bytes are valid until the next message.
+ * <p>Not thread-safe. Does not allocate.
  */
 final class EntryEncoder {
     private static final long UNSIGNED = 0xFFFF_FFFFL;

@@ -18,13 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What never forgets a fence: a row of small files beside the queue, each made with all its space before it is used, so
- * that a sync is cheap and works when the disk is full. When one is full the line goes on in the next, which is ready.
+ * The write-ahead log of fences: a series of small, preallocated files, so that a sync is cheap and works on a full
+ * disk. When a file is full, appends continue in the next one, which was created in advance. Offsets count entry bytes
+ * across all files, and only increase.
  *
- * <p>{@link #append} and {@link #hasRoom} belong to the line's thread and do not allocate; {@link #sync} to the sync
- * agent's, {@link #keepReserve} to the segment agent's, {@link #positionSynced} to who syncs the journal. Offsets are counted over all files
- * and only rise. After an I/O error of an append or a sync the log is broken and refuses all work: what a failed sync left
- * on disk is unknown.
+ * <p>{@link #append} and {@link #hasRoom} belong to the event loop thread and do not allocate. {@link #sync} belongs to
+ * the sync agent, {@link #keepReserve} to the segment agent, and {@link #positionSynced} to the threads that sync the
+ * journal.
+ *
+ * <p>After an I/O error in an append or a sync, the log rejects further appends and syncs, because its state on disk is
+ * unknown.
  */
 public final class FenceLog implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(FenceLog.class);
@@ -61,16 +64,14 @@ public final class FenceLog implements AutoCloseable {
     }
 
     /**
-     * Writes a checkpoint and an empty file behind it, and removes what they replace: either the old ones or the new ones
-     * count, whole and on disk, whatever happens.
+     * Writes a checkpoint and an empty log file after it, and removes the files that they replace. After a crash,
+     * either the old or the new files apply, complete and synced.
      *
-     * @param directory of the journal
-     * @param journalId of the journal
-     * @param checkpoint that tells of all older files
-     * @param ledger that holds its resources
-     * @param fileLength space of each file, in bytes
+     * @param checkpoint the checkpoint that covers all older files
+     * @param ledger the checkpoint's resources
+     * @param fileLength the size of each log file in bytes
      * @return the log, ready for appends
-     * @throws UncheckedIOException if it cannot be written
+     * @throws UncheckedIOException if a file cannot be written
      */
     public static FenceLog begin(
             final JournalDirectory directory,
@@ -82,7 +83,7 @@ public final class FenceLog implements AutoCloseable {
         try {
             directory.removeUnfinished();
             final long number = numberNext(directory);
-            // The file stands behind the old checkpoint too, as the next one that is ready: an empty one changes
+            // Until the new checkpoint is written, this is an empty preallocated file after the old one, which changes
             // nothing.
             file = LogFile.make(directory, number, journalId, fileLength);
             final CheckpointReplacement replacement = new CheckpointReplacement(directory, journalId, number);
@@ -111,13 +112,16 @@ public final class FenceLog implements AutoCloseable {
         }
     }
 
-    /** Behind all that counts. What starts that broke off have made ready is replaced: else each would leave a file more. */
+    /**
+     * Returns the number after the last file in use. Unused files are overwritten, or each interrupted start would add
+     * one.
+     */
     private static long numberBehindUsed(final JournalDirectory directory) throws IOException {
         final long checkpoint = directory.checkpointLast();
         long last = checkpoint;
         for (final long number : directory.fenceLogs()) {
             if (checkpoint == 0) {
-                // First starts that broke off made them, each for a journal of its own.
+                // Without a checkpoint, the files are from interrupted first starts, each with a different journalId.
                 Files.delete(directory.fenceLog(number));
             } else if (number > last && FenceLogFile.isUsed(directory.fenceLog(number))) {
                 last = number;
@@ -127,18 +131,12 @@ public final class FenceLog implements AutoCloseable {
     }
 
     /**
-     * Appends a fence. Line's thread. The fence is on disk once {@link #syncedOffset()} is not below the result.
+     * Appends a raised fence. It is durable once {@link #syncedOffset()} reaches the result. Event loop thread only.
      *
-     * @param handle of the resource
-     * @param token of the fence
-     * @param clientId of the grant
-     * @param seal of the grant
-     * @param nameBuffer that holds the name
-     * @param nameOffset of its first byte
      * @param nameLength in bytes, 1 to 128
-     * @return offset of the entry's end
-     * @throws IllegalStateException if there is no room, or the log is broken
-     * @throws UncheckedIOException if the write failed: stop the process
+     * @return the offset after the entry
+     * @throws IllegalStateException if there is no room, or after an earlier I/O error
+     * @throws UncheckedIOException if the write failed; the process must stop
      */
     public long append(
             final int handle,
@@ -151,13 +149,7 @@ public final class FenceLog implements AutoCloseable {
         return write(next().fence(handle, token, clientId, seal, nameBuffer, nameOffset, nameLength));
     }
 
-    /**
-     * Appends a reclaimed fence. The event loop's thread.
-     *
-     * @param handle that becomes vacant
-     * @param token of its fence
-     * @return the offset after the entry
-     */
+    /** Appends a reclaimed fence, and returns the offset after the entry. Event loop thread only. */
     public long appendReclaim(final int handle, final long token) {
         return write(next().reclaim(handle, token));
     }
@@ -198,15 +190,15 @@ public final class FenceLog implements AutoCloseable {
         next = null;
     }
 
-    /** Whether the longest entry fits into the space kept ahead. Line's thread. @return false if it must be refused */
+    /** Returns whether the longest entry fits in the preallocated space. Event loop thread only. */
     public boolean hasRoom() {
         return fitsHere() || next != null;
     }
 
     /**
-     * How many entries of any length there is certainly room for. Line's thread.
+     * Returns how many entries of any length are sure to fit. Event loop thread only.
      *
-     * @return count from 0; no limit where the disk is full, for then refusals are true
+     * @return the count; {@link Integer#MAX_VALUE} if the disk is full, so that requests are polled and refused
      */
     public int entriesMax() {
         if (diskFull) {
@@ -217,16 +209,16 @@ public final class FenceLog implements AutoCloseable {
         return next == null ? here : here + (fileLength - ENTRIES_OFFSET) / entryLength;
     }
 
-    /** Offset of the end of the last entry. @return in bytes; any thread */
+    /** Returns the offset after the last entry. Any thread. */
     public long appendedOffset() {
         return appendedOffset;
     }
 
     /**
-     * Brings every entry appended so far to disk: fdatasync. Sync agent's thread. A failed sync is final.
+     * Syncs all entries appended so far, with {@code fdatasync}. A failed sync must not be retried. Sync agent only.
      *
      * @return the synced offset
-     * @throws UncheckedIOException if the sync failed: stop the process
+     * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public long sync() {
         checkNotBroken();
@@ -244,8 +236,8 @@ public final class FenceLog implements AutoCloseable {
     }
 
     private void syncFiles() throws IOException {
-        // Whoever has read an offset finds all files that it needs: a file is told of before its first entry. The line
-        // appends to a file until it tells of the next one, so only a sync behind that brings all of it to disk.
+        // A successor is linked before its first entry is appended, so the chain covers every offset already read. The
+        // event loop appends to a file until it links the successor, so the file must be synced after the link is seen.
         for (LogFile following = syncing.successor(); following != null; following = syncing.successor()) {
             syncing.sync();
             goOnSyncing(following);
@@ -259,17 +251,15 @@ public final class FenceLog implements AutoCloseable {
         fileNumber = following.number();
     }
 
-    /** Several threads tell of syncs. */
+    /** Synchronized, because both fence log syncs and journal syncs write slots. */
     private synchronized void writeSlot() throws IOException {
         slotCount++;
         syncing.write(slotEncoder.synced(slotCount, syncedPosition, syncedOffset), slotOffset(slotCount));
     }
 
     /**
-     * Remembers how much of the journal is on disk. The next sync brings this to disk too; until then it outlives the
-     * process, not the machine. Any thread but the line's.
-     *
-     * @param position highest one on disk
+     * Stores the journal's synced position. Until the next sync of the log, it survives a process crash but not power
+     * loss. Any thread except the event loop.
      */
     public void positionSynced(final long position) {
         checkNotBroken();
@@ -286,11 +276,13 @@ public final class FenceLog implements AutoCloseable {
     }
 
     /**
-     * Makes the next file if the line has taken the last one. Segment agent's thread. A full disk is no error: the log goes
-     * on in the space it has, {@link #hasRoom} says when that ends, and this tries again now and then.
+     * Preallocates the next file once the event loop has taken the previous one. Segment agent only.
      *
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @return work done
+     * <p>A full disk is not an error: appends continue while {@link #hasRoom} is true, and allocation is retried every
+     * 100 ms.
+     *
+     * @param nowNs monotonic time
+     * @return the work count
      */
     public int keepReserve(final long nowNs) {
         if (next != null || broken || diskFull && nowNs - triedNs < RETRY_INTERVAL_NS) {
@@ -310,7 +302,7 @@ public final class FenceLog implements AutoCloseable {
         }
     }
 
-    /** The line may have taken files that no sync has seen yet. */
+    /** Follows the successors, because the event loop may have moved to files that no sync has reached yet. */
     private synchronized long lastNumber() {
         LogFile last = syncing;
         while (last.successor() != null) {
@@ -319,12 +311,12 @@ public final class FenceLog implements AutoCloseable {
         return last.number();
     }
 
-    /** Everything before this offset is on disk. @return in bytes; any thread */
+    /** Returns the offset before which all entries are on disk. Any thread. */
     public long syncedOffset() {
         return syncedOffset;
     }
 
-    /** The file that is being written: all below its number are on disk and left for good. @return any thread */
+    /** Returns the number of the file being synced. All lower files are complete and on disk. Any thread. */
     public long fileNumber() {
         return fileNumber;
     }
@@ -341,7 +333,7 @@ public final class FenceLog implements AutoCloseable {
         return new UncheckedIOException("fence log I/O failed: directory=" + directory.root() + " failed=" + what, e);
     }
 
-    /** Syncs what is left and closes the files. After both agents have stopped. */
+    /** Syncs the remaining entries and closes the files. Call it after all agents have stopped. */
     @Override
     public void close() {
         try {

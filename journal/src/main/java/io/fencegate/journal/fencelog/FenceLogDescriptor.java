@@ -5,24 +5,20 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.checksum.Crc32c;
 
 /**
- * Where in the files of the fence log everything stands.
- *
+ * The layout of the checkpoint and fence log files.
  * <pre>
- *  checkpoint-000000000003       never changed once it is there
- *       0  Checkpoint            how far it tells, and how many follow
- *          ResourceEntry …       by handle; each begins on a multiple of 8
- *
- *  fence-000000000003.log        first file behind the checkpoint; fence-000000000004.log goes on where it ends
+ *  checkpoint-000000000003       never modified once written
+ *       0  Checkpoint            the position covered, and the number of resources
+ *          ResourceEntry …       in handle order; aligned to 8 bytes
+ *  fence-000000000003.log        the first file after the checkpoint; continued in fence-000000000004.log
  *       0  FenceLogHeader        journalId, format, magic
- *     512  SyncedPosition        even counts   \ a disk sector each, written again in turn: a torn write of one
- *    1024  SyncedPosition        odd counts    / leaves the other as it was
- *    4096  FenceEntry …          append-only; each begins on a multiple of 8
- *          zeros                 space kept ahead: written, not just reserved, so a sync has no extents to convert
+ *     512  SyncedPosition        even counts   \ one disk sector each, written alternately, so that a torn
+ *    1024  SyncedPosition        odd counts    / write leaves the other slot intact
+ *    4096  FenceEntry …          and ReclaimEntry; append-only; aligned to 8 bytes
+ *          zeros                 preallocated by writing, so that a sync has no extents to convert
  * </pre>
  *
- * <p>Entries are found again by an offset that is counted over all files: where one ends, the next one goes on.
- *
- * <p>Constants and pure functions; any thread.
+ * <p>An entry's offset counts entry bytes across all files: each file continues where the previous one ends.
  */
 final class FenceLogDescriptor {
     static final byte[] MAGIC = "FENCELOG".getBytes(StandardCharsets.US_ASCII);

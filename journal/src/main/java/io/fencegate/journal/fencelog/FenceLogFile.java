@@ -21,9 +21,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * One file of the fence log as it is found on disk, read in order. Finds entries, and behind damage the next intact ones.
+ * Reads one fence log file sequentially. After damage, it continues with the next intact entry.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class FenceLogFile implements AutoCloseable {
     private final FileWindow window;
@@ -40,7 +40,7 @@ final class FenceLogFile implements AutoCloseable {
         this.window = window;
     }
 
-    /** Opens a file and verifies it up to its first entry. */
+    /** Opens a file and verifies its header and slots. */
     static FenceLogFile open(final Path path) throws IOException {
         final FenceLogFile file = new FenceLogFile(FileWindow.open(path));
         try {
@@ -53,7 +53,7 @@ final class FenceLogFile implements AutoCloseable {
         }
     }
 
-    /** Whether anything was written to a file since it was made. */
+    /** Returns whether a slot or an entry was written since the file was created. */
     static boolean isUsed(final Path path) throws IOException {
         try (FenceLogFile file = open(path)) {
             return file.slots > 0 || file.next(0, new EntryView());
@@ -99,11 +99,10 @@ final class FenceLogFile implements AutoCloseable {
     }
 
     /**
-     * Reads the next entry.
+     * Reads the next entry, or a defect, into {@code entry}.
      *
-     * @param begin offset of this file's first entry, counted over all files
-     * @param entry filled
-     * @return false where nothing follows but the space kept ahead
+     * @param begin the offset of this file's first entry, counted across all files
+     * @return false if only preallocated space follows
      */
     boolean next(final long begin, final EntryView entry) {
         while (offset < window.length()) {
@@ -115,7 +114,7 @@ final class FenceLogFile implements AutoCloseable {
                 if (used == window.length()) {
                     return false;
                 }
-                // What was free when it was read may have been written since, as what stands behind it was.
+                // A running gateway may have written this entry after the window was read, so read it again.
                 window.forget();
                 if (read(begin, entry)) {
                     return true;
@@ -197,7 +196,7 @@ final class FenceLogFile implements AutoCloseable {
         return journalId;
     }
 
-    /** How often a slot was written up to then, in this file and in those before. */
+    /** Returns the highest slot count: the number of slot writes since start-up, including those to earlier files. */
     long slots() {
         return slots;
     }

@@ -16,9 +16,9 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * The fence log as it is found on disk: the last checkpoint, and the files behind it, read in order and never changed.
+ * Reads the current checkpoint and the fence log files after it, sequentially and without changing them.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class FenceLogFiles implements EntrySource, AutoCloseable {
     private final JournalDirectory directory;
@@ -46,13 +46,11 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     }
 
     /**
-     * Opens the files; a gateway may be writing them meanwhile.
+     * Opens the files, positioned before the first resource. The gateway may be running.
      *
-     * @param directory of the journal
-     * @return before the first resource
-     * @throws JournalForeignException if they are none, or of another version
-     * @throws JournalCorruptException if a beginning is damaged, or a file is missing
-     * @throws UncheckedIOException if they cannot be read now
+     * @throws JournalForeignException if there is no checkpoint, or a file is not in a supported format
+     * @throws JournalCorruptException if a header is damaged or a file is missing
+     * @throws UncheckedIOException if a file cannot be read
      */
     public static FenceLogFiles open(final JournalDirectory directory) {
         while (true) {
@@ -64,7 +62,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
             try {
                 return open(directory, number);
             } catch (final NoSuchFileException e) {
-                // A gateway that replaces a checkpoint removes the older one; otherwise the file is missing for good.
+                // Retry only if the checkpoint was replaced meanwhile, which removes the older files.
                 if (directory.checkpoints().equals(checkpoints)) {
                     throw new JournalCorruptException(e.getFile(), 0, "a file of the fence log is missing");
                 }
@@ -109,7 +107,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
         return numberFirst + Math.min(index, files.size() - 1);
     }
 
-    /** What writes a checkpoint in this one's place. @return for one thread */
+    /** Returns the steps that replace this checkpoint, for use by one thread. */
     public CheckpointSteps replacement() {
         return new CheckpointReplacement(directory, journalId(), numberFirst);
     }
@@ -150,19 +148,17 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
         return false;
     }
 
-    /** Random identity of the journal. @return the journalId */
     public long journalId() {
         return checkpoint.journalId();
     }
 
-    /** Highest position of the journal that checkpoint and slots call synced. @return from 0 */
+    /** Returns the journal's highest synced position in the checkpoint and the slots, or 0. */
     public long syncedPosition() {
         return Math.max(
                 checkpoint().syncedPosition(),
                 files.stream().mapToLong(FenceLogFile::syncedPosition).max().orElse(0));
     }
 
-    /** Closes the files. */
     @Override
     public void close() {
         CloseHelper.closeAll(files);

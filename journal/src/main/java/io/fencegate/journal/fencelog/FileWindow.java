@@ -15,12 +15,12 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the messages of a file in order through a window, however long the file is, trusting no byte of it.
+ * Reads a file's messages through a fixed-size buffer, and validates each one's length and checksum.
  *
- * <p>One thread; no allocation per message.
+ * <p>Not thread-safe. Does not allocate per message.
  */
 final class FileWindow implements AutoCloseable {
-    /** Small: a start has as many files open as the fence log has behind its checkpoint. */
+    /** Small, because recovery opens all fence log files after the checkpoint at once. */
     private static final int WINDOW_LENGTH = 64 << 10;
 
     private final FileChannel channel;
@@ -52,7 +52,7 @@ final class FileWindow implements AutoCloseable {
         return file;
     }
 
-    /** Length of the file when it was opened. */
+    /** Returns the length of the file when it was opened. */
     long length() {
         return fileLength;
     }
@@ -61,12 +61,12 @@ final class FileWindow implements AutoCloseable {
         return buffer;
     }
 
-    /** Header of the message that {@link #find} found. */
+    /** Returns the header of the message that {@link #find} last loaded. */
     MessageHeaderDecoder header() {
         return header;
     }
 
-    /** Brings the message at an offset into the buffer. Returns its index there, or -1 if no intact one stands there. */
+    /** Loads the message at a file offset. Returns its index in the buffer, or -1 if there is no intact message. */
     int find(final long offset) {
         final int index = bring(offset, JournalLimits.HEADER_LENGTH);
         if (index < 0) {
@@ -87,17 +87,19 @@ final class FileWindow implements AutoCloseable {
         return (int) header.crc() == checksum(buffer.addressOffset(), whole, (int) length) ? whole : -1;
     }
 
-    /** What is found next is read anew: a gateway may have written meanwhile. */
+    /** Discards the buffered bytes, so that the next read sees what a gateway has written since. */
     void forget() {
         windowLength = 0;
     }
 
-    /** Brings the header at an offset into the buffer, intact or not. */
+    /** Loads the header at a file offset, without validating it. */
     MessageHeaderDecoder headerAt(final long offset) {
         return header.wrap(buffer, Math.max(bring(offset, JournalLimits.HEADER_LENGTH), 0));
     }
 
-    /** Where the first byte from an offset on stands that is not 0; the file's length if none does. */
+    /**
+     * Returns the offset of the first non-zero byte at or after {@code from}, or the file's length if there is none.
+     */
     long firstNonZero(final long from) {
         long offset = from;
         while (offset < fileLength) {
@@ -135,7 +137,7 @@ final class FileWindow implements AutoCloseable {
         windowOffset = offset;
     }
 
-    /** Closes the file, and gives its memory back at once. Nothing that was found is there any more. */
+    /** Closes the file and frees the buffer at once, which invalidates all messages read. */
     @Override
     public void close() throws IOException {
         buffer.wrap(0, 0);

@@ -4,7 +4,7 @@ import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.journal.recovery.JournalForeignException;
 
-/** Which versions of the directory's format this build reads. */
+/** Checks that a file's format and schema version are ones that this release reads. */
 final class JournalFormat {
     private JournalFormat() {}
 

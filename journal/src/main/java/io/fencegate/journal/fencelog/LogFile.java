@@ -15,9 +15,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * One file of the fence log, open for appends: made whole, with all its space, before the first one.
+ * One fence log file, fully preallocated and open for appends.
  *
- * <p>Made by one thread; then appended to by the line's and synced by the sync agent's.
+ * <p>One thread creates it. The event loop then appends to it, and the sync agent syncs it.
  */
 class LogFile implements AutoCloseable {
     private static final int ZEROS_LENGTH = 64 << 10;
@@ -33,7 +33,7 @@ class LogFile implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Makes a file without entries: either there is none, or it is there, whole and on disk. */
+    /** Creates an empty file atomically: after a crash it is either absent, or complete and synced. */
     static LogFile make(final JournalDirectory directory, final long number, final long journalId, final int length)
             throws IOException {
         final Path path = directory.fenceLog(number);
@@ -89,7 +89,9 @@ class LogFile implements AutoCloseable {
         return length;
     }
 
-    /** The log goes on in another file: nothing more is appended here. Line's thread. */
+    /**
+     * Links the file in which the log continues. No entry is appended to this one afterwards. Event loop thread only.
+     */
     void successor(final LogFile next) {
         successor = next;
     }

@@ -9,28 +9,27 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What the fence log's files tell of a damaged checkpoint before them, so that it can be made anew from the journal's own
- * records. They must show that the start which wrote it was done: only then does the journal have, on disk, every fence
- * that nothing but the checkpoint knew.
+ * The fields of a damaged checkpoint that can be recovered from the fence log files after it, so that it can be rebuilt
+ * from the journal's records.
  *
- * <p>Immutable; any thread.
+ * <p>The files must show that the start which wrote the checkpoint finished. Before that, the checkpoint may hold the
+ * only copy of a fence.
  *
- * @param directory of the journal
- * @param number of the checkpoint
- * @param journalId of the journal
- * @param syncedPosition highest position of the journal that was on disk
- * @param entryOffset of the first entry behind the checkpoint, counted over all files
+ * <p>Immutable.
+ *
+ * @param number the checkpoint's number
+ * @param syncedPosition the journal's highest position known to be on disk
+ * @param entryOffset the offset of the first entry after the checkpoint, counted across all files
  */
 public record LostCheckpoint(
         JournalDirectory directory, long number, long journalId, long syncedPosition, long entryOffset) {
-    /** A start writes the first slot with the checkpoint, and the next one when its generation is on disk. */
+    /** Start-up writes the first slot with the checkpoint, and the second once the new generation is synced. */
     private static final long SLOTS_OF_START = 2;
 
     /**
-     * Looks at the last checkpoint.
+     * Examines the current checkpoint.
      *
-     * @param directory of the journal
-     * @return null if it is whole, or the fence log does not tell enough
+     * @return null if it is intact, or if the fence log does not allow a rebuild
      * @throws IOException if a file is missing or cannot be read
      */
     public static LostCheckpoint find(final JournalDirectory directory) throws IOException {
@@ -67,12 +66,12 @@ public record LostCheckpoint(
         }
     }
 
-    /** The damaged file. @return its path */
+    /** Returns the path of the damaged checkpoint. */
     public Path file() {
         return directory.checkpoint(number);
     }
 
-    /** What puts another one in its place. @return for one thread */
+    /** Returns the steps that replace the damaged checkpoint, for use by one thread. */
     public CheckpointSteps replacement() {
         return new CheckpointReplacement(directory, journalId, number);
     }

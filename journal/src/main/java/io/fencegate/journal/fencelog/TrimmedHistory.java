@@ -16,10 +16,10 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * What retention has left of the history that it removed: every resource as it was where the kept history begins. It has
- * the form of a checkpoint, and no start of a gateway reads it.
+ * The start of history after retention: every resource's state just before the first retained record. The file has the
+ * checkpoint format. Recovery reads it only to rebuild a damaged checkpoint.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class TrimmedHistory implements EntrySource, AutoCloseable {
     private final JournalDirectory directory;
@@ -31,11 +31,10 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
     }
 
     /**
-     * Opens what the last retention left.
+     * Opens the newest such file, positioned before the first resource. If retention has removed nothing, the result is
+     * empty and its checkpoint is {@link Checkpoint#NONE}.
      *
-     * @param directory of the journal
-     * @return before the first resource; at {@link Checkpoint#NONE} if nothing was ever removed
-     * @throws io.fencegate.journal.recovery.JournalCorruptException if it is damaged
+     * @throws io.fencegate.journal.recovery.JournalCorruptException if the file is damaged
      */
     public static TrimmedHistory open(final JournalDirectory directory) {
         while (true) {
@@ -47,7 +46,7 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
                 return new TrimmedHistory(
                         directory, CheckpointFile.open(directory.trimmed(positions.get(positions.size() - 1))));
             } catch (final NoSuchFileException replaced) {
-                // Retention goes on, and has put a newer one in its place before.
+                // Retention has replaced the file with a newer one.
                 continue;
             } catch (final IOException e) {
                 throw new UncheckedIOException("history cannot be read: directory=" + directory.root(), e);
@@ -56,13 +55,11 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
     }
 
     /**
-     * Lets history begin later. When this returns it is on disk, and what stands before may go.
+     * Moves the start of history forward and syncs it. Earlier segments may be removed once this returns.
      *
-     * @param directory of the journal
-     * @param journalId of the journal
-     * @param begin behind which history is kept
-     * @param ledger that holds every resource as it was there
-     * @throws UncheckedIOException if it cannot be written: the older one counts
+     * @param begin the point after which history is retained
+     * @param ledger every resource's state at that point
+     * @throws UncheckedIOException if the file cannot be written; the previous one then still applies
      */
     public static void write(
             final JournalDirectory directory, final long journalId, final Checkpoint begin, final FenceLedger ledger) {

@@ -12,47 +12,35 @@ import org.agrona.concurrent.UnsafeBuffer;
  * needs a little-endian processor.
  */
 public final class AcceptedRecord {
-    /** The header's checksum. */
     public static final int CRC = MessageHeaderEncoder.crcEncodingOffset();
 
-    /** The record's length. */
     public static final int LENGTH = MessageHeaderEncoder.lengthEncodingOffset();
 
     /** The header's block length, template, schema and version: eight bytes that hold {@link #TYPE_WORD}. */
     public static final int TYPE = MessageHeaderEncoder.blockLengthEncodingOffset();
 
-    /** The record's position. */
     public static final int POSITION = JournalLimits.HEADER_LENGTH + RecordHeadEncoder.positionEncodingOffset();
 
-    /** The synced position. */
     public static final int SYNCED_POSITION =
             JournalLimits.HEADER_LENGTH + RecordHeadEncoder.syncedPositionEncodingOffset();
 
-    /** The timestamp. */
     public static final int TIMESTAMP = JournalLimits.HEADER_LENGTH + RecordHeadEncoder.timestampNsEncodingOffset();
 
-    /** The previous record's checksum. */
     public static final int PREVIOUS_CRC = JournalLimits.HEADER_LENGTH + RecordHeadEncoder.previousCrcEncodingOffset();
 
-    /** The resource's handle. */
     public static final int HANDLE = JournalLimits.HEADER_LENGTH + RecordHeadEncoder.handleEncodingOffset();
 
-    /** The write's token. */
     public static final int TOKEN = JournalLimits.HEADER_LENGTH + WriteAcceptedEncoder.tokenEncodingOffset();
 
-    /** The write's sequence. */
     public static final int SEQUENCE = JournalLimits.HEADER_LENGTH + WriteAcceptedEncoder.sequenceEncodingOffset();
 
-    /** The payload's checksum. */
     public static final int PAYLOAD_CRC = JournalLimits.HEADER_LENGTH + WriteAcceptedEncoder.payloadCrcEncodingOffset();
 
-    /** The payload's length. */
     public static final int PAYLOAD_LENGTH = JournalLimits.HEADER_LENGTH + WriteAcceptedEncoder.BLOCK_LENGTH;
 
-    /** The payload. */
     public static final int PAYLOAD = JournalLimits.ACCEPTED_FIXED_LENGTH;
 
-    /** What every accepted write of this version has at {@link #TYPE}. */
+    /** The value that every accepted write of this version has at {@link #TYPE}. */
     public static final long TYPE_WORD = typeWord();
 
     private AcceptedRecord() {}

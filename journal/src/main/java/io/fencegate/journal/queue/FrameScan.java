@@ -13,10 +13,10 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds records in a file without the queue's help: wherever a header with a right checksum stands. This is how records
- * behind a hole are seen, which to the queue look like the end.
+ * Scans a segment file for intact records by their headers and checksums, ignoring Chronicle's framing. This finds
+ * records after a hole, which a sequential reader takes for the end.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class FrameScan {
     static final int WINDOW_LENGTH = 4 << 20;
@@ -28,13 +28,15 @@ final class FrameScan {
     private final RecordView record = new RecordView();
     private final int segment;
 
-    /** A scan of one segment, whose records' checksums are mixed with its salt. */
     FrameScan(final int segment, final int salt) {
         this.segment = segment;
         adapter.salt(salt);
     }
 
-    /** Scans from an offset to the end; returns the end of the last byte in use, or the offset if there is none. */
+    /**
+     * Scans from an offset to the end. Returns the offset after the last non-zero byte, and at least
+     * {@code fromOffset}.
+     */
     long scan(final Path file, final long fromOffset, final long generation, final RecordHandler handler)
             throws IOException {
         long usedEnd = fromOffset;
@@ -52,7 +54,7 @@ final class FrameScan {
 
     private int scanWindow(
             final long at, final int filled, final boolean last, final long generation, final RecordHandler handler) {
-        // What begins behind this may end in the next window, which therefore begins here.
+        // A record that starts after this offset may not fit in the window, so the next window starts here.
         final int end = last ? filled : filled - JournalLimits.RECORD_LENGTH_MAX & -ALIGNMENT;
         final int used = Math.min(FileBytes.usedIn(window, filled), end);
         int i = 0;
@@ -67,7 +69,7 @@ final class FrameScan {
         return Math.max(i, end);
     }
 
-    /** Length of the intact record that stands there; 0 if there is none. */
+    /** Returns the length of the intact record at an index, or 0 if there is none. */
     private int decode(final int i, final int filled) {
         final int available = Math.min(filled - i, JournalLimits.RECORD_LENGTH_MAX);
         final int length = adapter.decode(window, i, available, record);

@@ -25,14 +25,14 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The records of a journal's directory, read from the segments of each generation.
+ * Reads a journal's records from the segment files of each generation.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private static final ReadEnd NOTHING_READ = new ReadEnd(0, 0, 0);
 
-    /** Where the intact records that were read in order end. */
+    /** The end of the last intact record that was read sequentially. */
     private record ReadEnd(int segment, long offset, long position) {}
 
     private final JournalDirectory directory;
@@ -52,25 +52,16 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private long generationsLookedNs;
 
     /**
-     * Lists the generations; opens none yet.
+     * Lists the generations without opening any.
      *
-     * @param directory of the journal
-     * @param journalId to which every segment must belong
-     * @param live whether a gateway may be appending meanwhile: then a record that is just being appended, or was while
-     *     this source looked, is no hole
+     * @param journalId the journal to which every segment must belong
+     * @param live whether a gateway may be appending, in which case a concurrent append is not mistaken for a hole
      */
     public QueueRecordSource(final JournalDirectory directory, final long journalId, final boolean live) {
         this(directory, journalId, live, SystemNanoClock.INSTANCE);
     }
 
-    /**
-     * The same by another clock.
-     *
-     * @param directory of the journal
-     * @param journalId to which every segment must belong
-     * @param live whether a gateway may be appending meanwhile
-     * @param clock that says when it is time to look for new files again; it only rises
-     */
+    /** Creates a source with the given monotonic clock, which paces the checks for new files. */
     public QueueRecordSource(
             final JournalDirectory directory, final long journalId, final boolean live, final NanoClock clock) {
         this.directory = directory;
@@ -113,13 +104,13 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
             current.moveBehind(offset);
             endOffset = current.offset();
         } else {
-            // Its length cannot be trusted either.
+            // The damaged record's length cannot be trusted, so search for the next record.
             current.moveTo(offsetOf(checkpoint.position() + 1, offset));
             endOffset = offset;
         }
     }
 
-    /** Where the document of a record in the current segment begins; the file's end if it is not there. */
+    /** Returns the document offset of a position in the current segment, or the file's size if it is not found. */
     private long offsetOf(final long position, final long fromOffset) throws IOException {
         final long[] found = {Files.size(file)};
         if (current.readHeader()) {
@@ -136,8 +127,8 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     public boolean nextGeneration() {
         final Long following = generations.higher(generation);
         if (following == null) {
-            // A generation that is found now is entered at the next call: what was added to this one meanwhile comes
-            // first.
+            // A generation found now is entered on the next call, so that records appended to this one meanwhile are
+            // read first.
             if (live && clock.nanoTime() - generationsLookedNs >= SegmentAhead.LOOK_INTERVAL_NS) {
                 generationsLookedNs = clock.nanoTime();
                 generations = new TreeSet<>(directory.generations());
@@ -155,7 +146,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         return true;
     }
 
-    /** Whether a later generation stands there: nothing is added to this one any more. @return false as far as is known */
+    /** Returns whether a later generation is known to exist, in which case this one gets no more records. */
     public boolean isFollowed() {
         return generations.higher(generation) != null;
     }
@@ -174,8 +165,8 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     public boolean next(final RecordView record) {
         try {
             while (current == null || !readCurrent(record)) {
-                // Only now has this segment ended: whoever saw its end before the next one began may have missed what
-                // came between.
+                // A segment has ended only once the next one has records. Read it once more then, for records appended
+                // in between.
                 if (!ahead.isBegun(generation, segment, endPosition)) {
                     return false;
                 }
@@ -226,7 +217,10 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         scan(searched, readEnd, handler);
     }
 
-    /** One writer has at most one record under way: a second one behind the readable end proves that the first is done. */
+    /**
+     * The writer has at most one append in progress, so a second record after the readable end proves that the first is
+     * complete.
+     */
     private boolean isBeingAppended(final ReadEnd readEnd) {
         final long[] positionHighest = new long[1];
         scan(generation, readEnd, record -> positionHighest[0] = Math.max(positionHighest[0], record.position()));
@@ -249,7 +243,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
                 try {
                     scanSegment(searched, number, readEnd, handler);
                 } catch (final NoSuchFileException unused) {
-                    // A gateway that stops or starts removes what was only prepared, and nothing else.
+                    // A gateway that stops or starts removes only preallocated segments, which have no records.
                     continue;
                 } catch (final IOException e) {
                     throw new UncheckedIOException("segment cannot be read: file=" + file, e);
@@ -258,13 +252,15 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         }
     }
 
-    /** Scans a segment behind what was read; returns where that ends and where the last byte in use does. */
+    /**
+     * Scans the unread part of a segment. Returns that part's start offset and the offset after its last non-zero byte.
+     */
     private long[] scanSegment(
             final long searched, final int number, final ReadEnd readEnd, final RecordHandler handler)
             throws IOException {
         final Path path = directory.segmentFile(searched, number);
         try (SegmentFile scanned = SegmentFile.forReads(path, new SegmentId(journalId, searched, number))) {
-            // Without the header's salt nothing proves a record, but whoever cuts this segment keeps a copy of it.
+            // Without the header's salt no record can be verified, but a truncation still needs the range to copy.
             final RecordHandler told = scanned.readHeader() ? handler : record -> {};
             final long begin = number == readEnd.segment() ? readEnd.offset() : scanned.offset();
             return new long[] {begin, new FrameScan(number, scanned.salt()).scan(path, begin, searched, told)};
@@ -272,12 +268,11 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     }
 
     /**
-     * Finds what stands in a generation from a position on.
+     * Finds the data that truncating a generation would remove.
      *
-     * @param cutGeneration that was read before
-     * @param position first one that is cut
-     * @return a part of each segment; empty if nothing stands there
-     * @throws IOException if files cannot be read
+     * @param cutGeneration a generation that has been read
+     * @param position the first position to remove
+     * @return a range for each affected segment; empty if there is no such data
      */
     public List<SegmentTail> tails(final long cutGeneration, final long position) throws IOException {
         noteReadEnd();
@@ -298,11 +293,10 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     }
 
     /**
-     * Removes what stands behind the last intact record that was read in order: the rest of its generation, and younger ones.
-     * Only for who holds the writer's lock.
+     * Truncates after the last intact record that was read sequentially: removes the rest of its generation, and later
+     * generations. Requires the writer lock.
      *
-     * @param generationEnd first one that stays
-     * @throws IOException if files cannot be changed
+     * @param generationEnd the first later generation to keep
      */
     public void cutBehindLastRead(final long generationEnd) throws IOException {
         final ReadEnd last = new ReadEnd(endSegment, endOffset, endPosition);
@@ -340,7 +334,6 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         }
     }
 
-    /** Closes the files that are open. */
     @Override
     public void close() {
         CloseHelper.closeAll(current, ahead);

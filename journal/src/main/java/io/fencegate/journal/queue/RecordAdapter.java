@@ -19,9 +19,10 @@ import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decodes a record into plain values, trusting no byte of it. The checksum is computed, not judged.
+ * Decodes a record into a {@link RecordView}, validating every length. It computes the checksum, and leaves the
+ * comparison to the caller.
  *
- * <p>One thread; allocates only to say what is wrong.
+ * <p>Not thread-safe. Allocates only to describe a defect.
  */
 public final class RecordAdapter {
     private static final int LENGTH_OFFSET = MessageHeaderDecoder.lengthEncodingOffset();
@@ -37,14 +38,9 @@ public final class RecordAdapter {
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
     private int salt;
 
-    /** An adapter. */
     public RecordAdapter() {}
 
-    /**
-     * Goes on in another segment.
-     *
-     * @param ofSegment that the records' checksums are mixed with
-     */
+    /** Sets the salt of the segment whose records are decoded next. */
     public void salt(final int ofSegment) {
         salt = ofSegment;
     }
@@ -53,7 +49,7 @@ public final class RecordAdapter {
         return salt;
     }
 
-    /** Whether something stands here that looks like a record, intact or not. */
+    /** Returns whether the bytes at an offset have a record's length and schema ID. Does not verify the checksum. */
     static boolean isLikelyAt(final UnsafeBuffer buffer, final int offset, final int available) {
         if (available < JournalLimits.RECORD_LENGTH_MIN) {
             return false;
@@ -67,11 +63,11 @@ public final class RecordAdapter {
     /**
      * Decodes a record.
      *
-     * @param buffer outside the heap that holds it
-     * @param offset of its header
-     * @param available bytes from there on that may be read
-     * @param record filled; its bytes point into the buffer
-     * @return length of the record in bytes, 0 if this is none
+     * @param buffer an off-heap buffer
+     * @param offset of the record's header
+     * @param available the bytes that may be read from that offset
+     * @param record receives the record or a defect; its bytes point into the buffer
+     * @return the record's length in bytes, or 0 if it is malformed
      */
     public int decode(final UnsafeBuffer buffer, final int offset, final int available, final RecordView record) {
         final int length = tryDecodeAccepted(buffer, offset, available, record);
@@ -252,7 +248,7 @@ public final class RecordAdapter {
         return principalAt + NAME_HEAD + principalLength == end;
     }
 
-    /** The length of a length-prefixed text, or -1 if it exceeds its limit or the record. */
+    /** Returns the length of a length-prefixed text, or -1 if it exceeds its limit or the record. */
     private static int textLength(final UnsafeBuffer buffer, final int at, final int end, final int lengthMax) {
         if (at + NAME_HEAD > end) {
             return -1;
@@ -262,20 +258,16 @@ public final class RecordAdapter {
     }
 
     /**
-     * Computes the checksum of a record.
+     * Computes the checksum of the record at an offset in an off-heap buffer.
      *
-     * @param buffer outside the heap that holds it
-     * @param offset of its header
-     * @param length of the record in bytes
-     * @param salt of the segment
-     * @return CRC32C of everything behind the field that holds it, XORed with the salt
+     * @return the CRC-32C of everything after the checksum field, XORed with the segment's salt
      */
     public static int checksum(final UnsafeBuffer buffer, final int offset, final int length, final int salt) {
         final int begin = offset + JournalLimits.CHECKED_OFFSET;
         return Crc32c.INSTANCE.compute(buffer.addressOffset(), begin, length - JournalLimits.CHECKED_OFFSET) ^ salt;
     }
 
-    /** The block length of the current message in the version that its header names. */
+    /** Returns the block length of the current message in the version that its header names. */
     private int actingLength(final int newestLength) {
         return SchemaHistory.JOURNAL.blockLength(header.templateId(), header.version(), newestLength);
     }

@@ -12,13 +12,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The segment behind the one that is being read. A gateway prepares it long before it goes on there, so it is opened early,
- * and asked again and again whether it has records.
+ * Tracks the segment after the one being read. A gateway preallocates that segment long before it writes to it, so it
+ * is opened early and polled for records.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class SegmentAhead implements AutoCloseable {
-    /** Followers ask without end, and the names in a directory cost garbage. */
+    /** Followers poll continuously, and listing a directory allocates. */
     static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final long REPLACED_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -35,7 +35,7 @@ final class SegmentAhead implements AutoCloseable {
     private boolean hasLooked;
     private long lookedNs;
 
-    /** Knows none yet. @param live whether a gateway may be appending meanwhile */
+    /** With {@code live}, a gateway may be appending. */
     SegmentAhead(final JournalDirectory directory, final long journalId, final boolean live, final NanoClock clock) {
         this.directory = directory;
         this.journalId = journalId;
@@ -44,7 +44,9 @@ final class SegmentAhead implements AutoCloseable {
         numbers = new SegmentNumbers(directory, live, clock);
     }
 
-    /** Whether a later segment of the generation has records. {@code position} is that of the last record read. */
+    /**
+     * Returns whether a later segment of the generation has records. {@code position} is that of the last record read.
+     */
     boolean isBegun(final long generation, final int segment, final long position) throws IOException {
         if (file != null) {
             if (file.isBegun()) {
@@ -54,7 +56,7 @@ final class SegmentAhead implements AutoCloseable {
                 return false;
             }
             if (!isReplaced()) {
-                // Followers come here every second, and must not list the generation each time.
+                // Followers reach this every second, and must not list the generation each time.
                 return numbers.exists(generation, number + 1) && skipEmpty(generation, position);
             }
             close();
@@ -95,17 +97,20 @@ final class SegmentAhead implements AutoCloseable {
     private void open(final long generation, final int found) throws IOException {
         number = found;
         path = directory.segmentFile(generation, found);
-        // Before it is opened: whatever takes its name in between is another one.
+        // Read the key before opening, so that a file that replaces this one in between is detected.
         key = keyOf(path);
         try {
             file = SegmentFile.forReplay(path, new SegmentId(journalId, generation, found));
         } catch (final NoSuchFileException unused) {
-            // A gateway that stops or starts has just removed what was only prepared.
+            // A gateway that stops or starts has just removed this preallocated segment.
             file = null;
         }
     }
 
-    /** What a gateway fails to prepare it removes, and tries again under the same name. Asked rarely, for it costs garbage. */
+    /**
+     * If preallocation fails, the gateway removes the file and retries under the same name. Called rarely, as it
+     * allocates.
+     */
     private boolean isReplaced() throws IOException {
         lookedNs = clock.nanoTime();
         return live && !Objects.equals(key, keyOf(path));
@@ -119,17 +124,17 @@ final class SegmentAhead implements AutoCloseable {
         }
     }
 
-    /** Looks for names at the next question, however short ago it did. */
+    /** Makes the next call check the directory, however recently the last one did. */
     void lookAnew() {
         hasLooked = false;
     }
 
-    /** Number of the segment that has begun. */
+    /** Returns the number of the next segment. */
     int number() {
         return number;
     }
 
-    /** Hands over the segment that has begun; from now on the one behind that is looked for. */
+    /** Transfers the open segment to the caller, who must close it. */
     SegmentFile take() {
         final SegmentFile taken = file;
         file = null;
@@ -137,7 +142,7 @@ final class SegmentAhead implements AutoCloseable {
         return taken;
     }
 
-    /** Lets go of the file; another one may be looked for. */
+    /** Closes the open segment, if any. The tracker can still be used afterwards. */
     @Override
     public void close() throws IOException {
         final SegmentFile closed = take();

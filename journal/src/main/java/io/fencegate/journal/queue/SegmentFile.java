@@ -13,21 +13,20 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the file of a segment without Chronicle: a row of documents, each behind a header of 4 bytes. The first one of
- * ours is the {@link SegmentHeader}, then come the records.
- *
+ * Reads a segment file without Chronicle. The file is a series of documents, each with a 4-byte header. The first data
+ * document is the {@link SegmentHeader}, and the others are records.
  * <pre>
  *    31 30 29                                    0
  *   +--+--+---------------------------------------+
- *   | N| M|       length, padded to 4 bytes       |   N not complete, M the queue's own data, not ours
+ *   | N| M|       length, padded to 4 bytes       |   N incomplete, M Chronicle metadata
  *   +--+--+---------------------------------------+
- *   0 = not written yet
+ *   0 = unwritten
  * </pre>
  *
- * <p>Chronicle's own tailer trusts headers and index: in a damaged file they lead it behind the end of the mapping, and
- * the fault ends as an asynchronous error anywhere in the process. Read like this, damage is only ever a defect.
+ * <p>Chronicle's tailer trusts headers and index. In a damaged file they can lead it past the end of its mapping, and
+ * the fault surfaces as an asynchronous error anywhere in the process. This class reports damage as a defect instead.
  *
- * <p>One thread; no allocation per record.
+ * <p>Not thread-safe. Does not allocate per record.
  */
 final class SegmentFile implements AutoCloseable {
     static final int DOCUMENT_HEADER_LENGTH = Integer.BYTES;
@@ -62,30 +61,30 @@ final class SegmentFile implements AutoCloseable {
         window = new UnsafeBuffer(bytes);
     }
 
-    /** Opens a file to be read from its beginning to its end. */
+    /** Opens a file for sequential reading. */
     static SegmentFile forReplay(final Path path, final SegmentId id) throws IOException {
         return new SegmentFile(id, FileChannel.open(path, StandardOpenOption.READ), WINDOW_LENGTH);
     }
 
-    /** Opens a file to be read here and there. */
+    /** Opens a file for random access. */
     static SegmentFile forReads(final Path path, final SegmentId id) throws IOException {
         final FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
         return new SegmentFile(id, channel, DOCUMENT_LENGTH_MAX + Integer.BYTES);
     }
 
-    /** Goes to the beginning of a document. */
+    /** Seeks to the start of a document. */
     void moveTo(final long documentOffset) {
         offset = documentOffset;
     }
 
-    /** Goes behind the document that was just read at an offset. */
+    /** Seeks past the document that {@link #read} has just read at this offset. */
     void moveBehind(final long documentOffset) {
         offset = endOf(documentOffset, headerInWindow(documentOffset));
     }
 
     /**
-     * Goes on behind the last record. The record's bytes are valid until the next call. Returns false where nothing is
-     * written yet, or nothing that was completed.
+     * Reads the next record, whose bytes are valid until the next call. Returns false at an unwritten or incomplete
+     * document.
      */
     boolean next(final RecordView record) throws IOException {
         if (!readHeader()) {
@@ -105,12 +104,12 @@ final class SegmentFile implements AutoCloseable {
         return true;
     }
 
-    /** Whether the segment was taken into use: a record stands behind its header, whether that is intact or not. */
+    /** Returns whether the segment has a record, intact or not, or has an invalid header. */
     boolean isBegun() throws IOException {
         return readHeader() && (headerDefect != null || nextDocument() != 0);
     }
 
-    /** Reads the document at an offset; whatever stands there is filled in, intact or not. */
+    /** Reads the document at an offset into {@code record}, as a defect if it is not a record. */
     void read(final long documentOffset, final RecordView record) throws IOException {
         if (!readHeader() || headerDefect != null) {
             record.defect(headerDefect == null ? "segment is empty" : headerDefect);
@@ -126,11 +125,11 @@ final class SegmentFile implements AutoCloseable {
     }
 
     /**
-     * Finds the header without the help of Chronicle's own data before it, which may be damaged. Returns false where a
-     * segment was only prepared, and not even that to its end.
+     * Searches for the segment header without using Chronicle's metadata before it, which may be damaged. Returns false
+     * if the segment's creation was not completed.
      */
     boolean readHeader() throws IOException {
-        // Records without a header may mean that a gateway wrote both during the search: then it is there now.
+        // Search twice: a gateway may have written the header and records during the first search.
         if (!hasHeader && findsOnlyRecords() && findsOnlyRecords()) {
             headerDefect = "segment header is damaged";
             hasHeader = true;
@@ -160,7 +159,7 @@ final class SegmentFile implements AutoCloseable {
         hasHeader = true;
     }
 
-    /** Goes on to the next document of ours and returns its header; 0 if there is none yet. */
+    /** Skips metadata, and returns the header of the next data document, or 0 if there is none yet. */
     private int nextDocument() throws IOException {
         while (true) {
             final int header = headerAt(offset);
@@ -175,7 +174,7 @@ final class SegmentFile implements AutoCloseable {
         if (holds(at, DOCUMENT_HEADER_LENGTH) && headerInWindow(at) > 0) {
             return headerInWindow(at);
         }
-        // The window may be older than the document, or than its completion.
+        // The window may have been read before the document was committed.
         fill(at);
         return holds(at, DOCUMENT_HEADER_LENGTH) ? headerInWindow(at) : 0;
     }
@@ -196,7 +195,7 @@ final class SegmentFile implements AutoCloseable {
                 return;
             }
         }
-        // The window may end too early, or be older than the end of the record.
+        // The window may end within the record, or have been read before the record was complete.
         fill(at);
         if (holds(at, DOCUMENT_HEADER_LENGTH + (int) length)) {
             decodeInWindow(at, (int) length, record);
@@ -231,24 +230,24 @@ final class SegmentFile implements AutoCloseable {
         return end + Integer.BYTES - 1 & -Integer.BYTES;
     }
 
-    /** Salt of the records' checksums, once {@link #readHeader} has returned true. */
+    /** Returns the segment's salt. Valid once {@link #readHeader} has returned true. */
     int salt() {
         return adapter.salt();
     }
 
-    /** Where the last record began: offset of its document. */
+    /** Returns the document offset of the record that {@link #next} last read. */
     long recordOffset() {
         return recordOffset;
     }
 
-    /** Where the next document begins. */
+    /** Returns the offset of the next document. */
     long offset() {
         return offset;
     }
 
     /**
-     * Closes the file, and gives its memory back at once: where nobody makes garbage, no collector would do so. Records that
-     * were read point to nothing now.
+     * Closes the file and frees the buffer, which invalidates all records read. The buffer is freed explicitly, because
+     * a process that does not allocate may never run a garbage collection.
      */
     @Override
     public void close() throws IOException {

@@ -9,21 +9,15 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What begins every segment: whose it is, and the salt of its records' checksums. It is on disk before the first record,
- * so no loss of power explains a damaged one.
+ * The first document of a segment, which holds the segment's identity and the salt of its records' checksums. It is
+ * synced before the first record is appended, so power loss cannot explain a damaged header.
  *
- * <p>Pure functions; any thread.
+ * <p>Stateless.
  */
 public final class SegmentHeader {
     private SegmentHeader() {}
 
-    /**
-     * Writes a header.
-     *
-     * @param buffer outside the heap, with {@link JournalLimits#SEGMENT_HEADER_LENGTH} bytes
-     * @param id of the segment
-     * @param salt of its records
-     */
+    /** Encodes a header into an off-heap buffer of at least {@link JournalLimits#SEGMENT_HEADER_LENGTH} bytes. */
     public static void encode(final UnsafeBuffer buffer, final SegmentId id, final int salt) {
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
         new SegmentHeaderEncoder()
@@ -36,14 +30,14 @@ public final class SegmentHeader {
         header.crc(RecordAdapter.checksum(buffer, 0, JournalLimits.SEGMENT_HEADER_LENGTH, 0) & 0xFFFF_FFFFL);
     }
 
-    /** Whether an intact header of any segment stands here. */
+    /** Returns whether an intact header of any segment is stored at an offset. */
     static boolean isAt(final UnsafeBuffer buffer, final int offset, final int available) {
         return isLikelyAt(buffer, offset, available)
                 && buffer.getInt(offset, ByteOrder.LITTLE_ENDIAN)
                         == RecordAdapter.checksum(buffer, offset, JournalLimits.SEGMENT_HEADER_LENGTH, 0);
     }
 
-    /** The same without the checksum. */
+    /** Like {@link #isAt}, but does not verify the checksum. */
     static boolean isLikelyAt(final UnsafeBuffer buffer, final int offset, final int available) {
         return available >= JournalLimits.SEGMENT_HEADER_LENGTH
                 && buffer.getInt(offset + MessageHeaderDecoder.lengthEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
@@ -52,7 +46,7 @@ public final class SegmentHeader {
                         == SegmentHeaderDecoder.TEMPLATE_ID;
     }
 
-    /** Says why an intact header is not the expected one; null if it is. */
+    /** Describes how an intact header differs from the expected one, or returns null if it matches. */
     static String defectOf(final UnsafeBuffer buffer, final int offset, final SegmentId expected) {
         final SegmentHeaderDecoder header = decoder(buffer, offset);
         final SegmentId found = new SegmentId(header.journalId(), header.generation(), header.segment());

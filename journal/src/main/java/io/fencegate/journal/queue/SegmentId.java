@@ -1,9 +1,9 @@
 package io.fencegate.journal.queue;
 
 /**
- * Which segment of which journal. Immutable.
+ * Identifies a segment. Immutable.
  *
- * @param journalId random identity of the journal
+ * @param journalId the journal's random identifier
  * @param generation from 1
  * @param number of the segment within its generation, from 1
  */

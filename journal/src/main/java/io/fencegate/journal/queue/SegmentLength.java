@@ -12,10 +12,10 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: measures the part of a segment's file that is in use. The file's size does not tell: it includes preallocated
- * space, and a Chronicle tailer that is not read-only extends the file by a hole.
+ * Internal: measures the used part of a segment file. The file's size is no measure: it includes preallocated space,
+ * and a Chronicle tailer that is not read-only extends the file by a hole.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class SegmentLength {
     /** The zeros that stay after the last record. A Chronicle tailer polls them in its mapping, and crashes without them. */
@@ -29,15 +29,11 @@ public final class SegmentLength {
     private final ByteBuffer bytes = ByteBuffer.allocate(WINDOW_LENGTH);
     private final UnsafeBuffer window = new UnsafeBuffer(bytes);
 
-    /** Opens nothing. */
     public SegmentLength() {}
 
     /**
-     * Finds the length after which a file has only zeros and no part of a record. Reads all of those zeros.
-     *
-     * @param file of a segment
-     * @return in bytes, with the terminator, and at most the file's size
-     * @throws IOException if the file cannot be read
+     * Returns the length after which a file has only zeros and no part of a record. The result includes the terminator,
+     * and is at most the file's size. Reads all of those zeros.
      */
     public long of(final Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -45,24 +41,15 @@ public final class SegmentLength {
         }
     }
 
-    /**
-     * The same for an open file.
-     *
-     * @param channel of a segment's file
-     * @return in bytes, with the terminator, and at most the file's size
-     * @throws IOException if the file cannot be read
-     */
+    /** Like {@link #of(Path)}, for an open file. */
     public long of(final FileChannel channel) throws IOException {
         final long size = channel.size();
         return isUsedToEnd(channel, size) ? size : lengthBefore(channel, size);
     }
 
     /**
-     * Finds the same length by bisection. In a damaged file, a long run of zeros may be taken for the end.
-     *
-     * @param file of a segment
-     * @return in bytes, with the terminator, and at most the file's size
-     * @throws IOException if the file cannot be read
+     * Like {@link #of(Path)}, but uses binary search. In a damaged file, a long run of zeros may be mistaken for the
+     * end.
      */
     public long estimate(final Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -10,9 +10,9 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Finds the segment that follows another, without listing the generation's directory for each segment. Numbers are
- * consecutive unless segments were removed, so a listing is needed only to tell a gap from the end.
+ * consecutive unless segments were removed, so a listing is needed only to distinguish a gap from the end.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class SegmentNumbers {
     static final int NONE = 0;
@@ -55,7 +55,10 @@ final class SegmentNumbers {
         return Files.exists(directory.segment(generation, segment));
     }
 
-    /** A follower reaches the end in every segment. A new gap comes from retention, which first moves the start of history. */
+    /**
+     * Returns whether a recent listing still shows the end, which saves a follower one listing per segment. Only
+     * retention creates gaps, and it moves the start of history first.
+     */
     private boolean isEndKnown() {
         if (!live || clock.nanoTime() - listedNs >= LISTING_AGE_MAX_NS) {
             return false;

@@ -14,15 +14,13 @@ import org.agrona.CloseHelper;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Reads records of segments that nobody appends to any more, by their {@link SegmentLocator}. Files stay open once they
- * were read, up to a limit.
+ * Reads records by {@link SegmentLocator} from segments that are no longer appended to. Keeps up to 64 files open.
  *
- * <p>One thread; allocates only when it opens a file.
+ * <p>Not thread-safe. Allocates only when it opens a file.
  */
 public final class SegmentReads implements AutoCloseable {
     private static final int FILES_OPEN_MAX = 64;
 
-    /** A file that is kept open. */
     private record Opened(long key, Path path, SegmentFile file) {}
 
     private final JournalDirectory directory;
@@ -30,24 +28,15 @@ public final class SegmentReads implements AutoCloseable {
     private final Long2ObjectHashMap<Opened> files = new Long2ObjectHashMap<>();
     private final Deque<Opened> order = new ArrayDeque<>();
 
-    /**
-     * Opens nothing yet.
-     *
-     * @param directory of the journal
-     * @param journalId of the journal
-     */
     public SegmentReads(final JournalDirectory directory, final long journalId) {
         this.directory = directory;
         this.journalId = journalId;
     }
 
     /**
-     * Reads whatever stands at a locator.
+     * Reads the document at a locator into {@code record}, whether or not it is intact.
      *
-     * @param generation of the record
-     * @param locator of the record
-     * @param record filled, whether intact or not
-     * @return false if this segment is not kept any more
+     * @return false if retention has removed the segment
      */
     public boolean read(final long generation, final long locator, final RecordView record) {
         final int segment = SegmentLocator.segment(locator);
@@ -62,7 +51,7 @@ public final class SegmentReads implements AutoCloseable {
         } catch (final NoSuchFileException removed) {
             return false;
         } catch (final IOException e) {
-            // Whatever it was, the next read opens the file anew.
+            // Whatever the error was, the next read reopens the file.
             forget(opened);
             throw new UncheckedIOException("record cannot be read: generation=" + generation, e);
         }
@@ -88,7 +77,7 @@ public final class SegmentReads implements AutoCloseable {
         }
     }
 
-    /** Closes files that are removed: only then does the disk have their space back. */
+    /** Closes the files that have been removed, which frees their disk space. */
     public void closeRemoved() {
         for (final Opened opened : List.copyOf(order)) {
             if (Files.notExists(opened.path())) {
@@ -97,7 +86,6 @@ public final class SegmentReads implements AutoCloseable {
         }
     }
 
-    /** Closes all files. */
     @Override
     public void close() {
         order.forEach(opened -> CloseHelper.close(opened.file()));

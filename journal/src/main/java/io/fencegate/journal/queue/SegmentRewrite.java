@@ -13,11 +13,10 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes what no sync is known to have brought to disk once more, byte for byte. After a sync that failed the kernel may
- * call pages clean that never reached the disk: they are read back as if they were there, and the next sync passes them
- * over, unless they are written again.
+ * Rewrites, unchanged, the data that is not known to be synced. After a failed sync the kernel may mark pages clean
+ * that never reached the disk. They read back correctly, but the next sync skips them unless they are written again.
  *
- * <p>One thread, which holds the writer's lock.
+ * <p>Not thread-safe. Requires the writer lock.
  */
 public final class SegmentRewrite {
     private static final int WINDOW_LENGTH = 1 << 20;
@@ -27,23 +26,15 @@ public final class SegmentRewrite {
     private final JournalDirectory directory;
     private final long journalId;
 
-    /**
-     * Rewrites nothing yet.
-     *
-     * @param directory of the journal
-     * @param journalId of the journal
-     */
     public SegmentRewrite(final JournalDirectory directory, final long journalId) {
         this.directory = directory;
         this.journalId = journalId;
     }
 
     /**
-     * Rewrites the segments that hold records above a position; the caller syncs them.
+     * Rewrites the segments that hold records above the synced position. The caller then syncs them.
      *
-     * @param generation that no one appends to
-     * @param syncedPosition highest position known to be on disk
-     * @throws IOException if files cannot be read or written
+     * @param generation a generation that is not being appended to
      */
     public void rewrite(final long generation, final long syncedPosition) throws IOException {
         final List<Integer> segments = directory.segments(generation);
@@ -74,7 +65,7 @@ public final class SegmentRewrite {
                 if (length <= 0) {
                     throw new IOException("unexpected end of file: file=" + path + " offset=" + offset);
                 }
-                // Space that nobody has written reads as zeros, on disk or not.
+                // Unwritten space reads as zeros whether or not it was synced.
                 if (FileBytes.usedIn(window, length) > 0) {
                     write(channel, offset);
                 }

@@ -9,10 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
- * Finds the segment in which to begin for whoever wants late positions only: by the first records of a few segments, whatever
- * the journal's length.
+ * Finds the segment that holds a position, by binary search over the segments' first records.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class SegmentSearch {
     private final JournalDirectory directory;
@@ -21,11 +20,10 @@ public final class SegmentSearch {
     private final RecordView record = new RecordView();
 
     /**
-     * Reads nothing yet.
+     * Creates a search without opening any files.
      *
-     * @param directory of the journal
-     * @param journalId to which every segment must belong
-     * @param begin where history begins: before it only single segments are kept
+     * @param journalId the journal to which every segment must belong
+     * @param begin the start of history, before which only isolated segments are retained
      */
     public SegmentSearch(final JournalDirectory directory, final long journalId, final Checkpoint begin) {
         this.directory = directory;
@@ -34,15 +32,14 @@ public final class SegmentSearch {
     }
 
     /**
-     * Finds a place to begin.
+     * Finds a starting point for reading from a position.
      *
-     * @param position that is wanted
-     * @return the first record of the last segment that begins before that position, as a checkpoint behind which to read;
-     *     the beginning of history if none does
+     * @return the point after the first record of the last segment that starts before the position; the start of
+     *     history if there is none
      */
     public Checkpoint before(final long position) {
         final List<Long> generations = directory.generations();
-        // The newest one first: what an older one holds behind a take-over is void.
+        // Newest first, because an older generation's records are void from where a later one takes over.
         for (int i = generations.size() - 1; i >= 0 && generations.get(i) >= begin.generation(); i--) {
             final Checkpoint found = before(position, generations.get(i));
             if (found.position() > begin.position()) {
@@ -52,23 +49,14 @@ public final class SegmentSearch {
         return begin;
     }
 
-    /**
-     * Where a segment begins.
-     *
-     * @param generation of the segment
-     * @param segment its number
-     * @return position of its first record; 0 if there is none, or it is damaged
-     */
+    /** Returns the position of a segment's first record, or 0 if it is missing or damaged. */
     public long positionFirst(final long generation, final int segment) {
         return readFirst(generation, segment) ? record.position() : 0;
     }
 
     /**
-     * When a segment was begun.
-     *
-     * @param generation of the segment
-     * @param segment its number
-     * @return time of its first record in nanoseconds since 1970; the highest there is if it has none, or a damaged one
+     * Returns the timestamp of a segment's first record in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE}
+     * if that record is missing or damaged.
      */
     public long timestampFirstNs(final long generation, final int segment) {
         return readFirst(generation, segment) ? record.timestampNs() : Long.MAX_VALUE;
@@ -84,7 +72,7 @@ public final class SegmentSearch {
         int high = segments.size() - 1;
         while (low <= high) {
             final int middle = low + high >>> 1;
-            // A segment without records does not say on which side the position is.
+            // A segment without records cannot steer the search, so probe the following ones.
             int probed = middle;
             long positionFirst = positionFirst(generation, segments.get(probed));
             while (positionFirst == 0 && probed < high) {
@@ -100,7 +88,7 @@ public final class SegmentSearch {
         return found;
     }
 
-    /** What is damaged, only prepared, or removed meanwhile is no place to begin. */
+    /** Reads a segment's first record. Returns false if it is damaged, or the segment is empty or was removed. */
     private boolean readFirst(final long generation, final int number) {
         try (SegmentFile segment = SegmentFile.forReads(
                 directory.segmentFile(generation, number), new SegmentId(journalId, generation, number))) {

@@ -8,24 +8,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What is cut of a segment. Immutable.
+ * The truncated part of a segment. Immutable.
  *
- * @param file of the segment
- * @param begin offset of its first byte
- * @param end offset behind the last byte in use
- * @param name of its copy
+ * @param file the segment's file
+ * @param begin the offset of the first truncated byte
+ * @param end the offset after the last non-zero byte
+ * @param name the file name of its copy in {@code aside/}
  */
 public record SegmentTail(Path file, long begin, long end, String name) {
-    /** Space that a copy takes. @return in bytes */
+    /** Returns the length in bytes. */
     public long length() {
         return end - begin;
     }
 
     /**
-     * Copies it, so that it outlives the segment.
+     * Copies the data to {@code aside/}, so that it outlives the segment.
      *
-     * @param directory of the journal
-     * @throws IOException if the copy cannot be written: then there is none
+     * @throws IOException if the copy cannot be written; a partial copy is removed
      */
     public void keepAside(final JournalDirectory directory) throws IOException {
         Files.createDirectories(directory.aside());

@@ -14,10 +14,10 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Gives back the space that a killed writer had taken ahead and never used: zeros behind the last byte, and segments that
- * were only prepared. Nothing that was written is touched.
+ * Releases the space that a killed writer had preallocated: trailing zeros, and segments without records. Written data
+ * is never changed.
  *
- * <p>One thread, which holds the writer's lock.
+ * <p>Not thread-safe. Requires the writer lock.
  */
 public final class SegmentTrim {
     private static final int WINDOW_LENGTH = 64 << 10;
@@ -28,23 +28,12 @@ public final class SegmentTrim {
     private final JournalDirectory directory;
     private final long journalId;
 
-    /**
-     * Trims nothing yet.
-     *
-     * @param directory of the journal
-     * @param journalId of the journal
-     */
     public SegmentTrim(final JournalDirectory directory, final long journalId) {
         this.directory = directory;
         this.journalId = journalId;
     }
 
-    /**
-     * Trims all segments of a generation.
-     *
-     * @param generation that no one appends to
-     * @throws IOException if files cannot be read or changed
-     */
+    /** Trims all segments of a generation that is not being appended to. */
     public void trim(final long generation) throws IOException {
         for (final int segment : directory.segments(generation)) {
             final Path path = directory.segmentFile(generation, segment);
@@ -53,7 +42,7 @@ public final class SegmentTrim {
                     directory.deleteSegment(generation, segment);
                 }
             } catch (final NoSuchFileException removed) {
-                // An operator's retention was faster: there is nothing to give back.
+                // Retention has just removed the segment.
                 continue;
             }
         }

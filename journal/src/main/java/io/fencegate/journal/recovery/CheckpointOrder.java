@@ -1,11 +1,11 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Brings a checkpoint forward while the gateway runs, or after it stopped, by the rules of recovery: from the older one and
- * from records that are on disk, never from the line's memory. Only then are the files of the fence log removed whose
- * fences it tells.
+ * The procedure that advances a checkpoint, whether or not the gateway is running. Like recovery, it replays synced
+ * records on top of the previous checkpoint, and never uses the event loop's state. Fence log files that the new
+ * checkpoint covers are removed only after it is written.
  *
- * <p>Pure; one thread.
+ * <p>Deterministic. Not thread-safe.
  */
 public final class CheckpointOrder {
     private final EntrySource fenceLog;
@@ -23,16 +23,14 @@ public final class CheckpointOrder {
     }
 
     /**
-     * Writes a checkpoint that tells of the journal up to its synced position.
+     * Writes a checkpoint that covers the journal up to its synced position.
      *
-     * @param fenceLog of which nothing is read yet
-     * @param records of the journal, of which nothing is read yet
-     * @param journalId of the fence log
-     * @param syncedPosition up to which the journal is on disk
-     * @param ledger empty
-     * @param steps that do it
-     * @return the new checkpoint; the older one if there is nothing new
-     * @throws JournalCorruptException if something is damaged that was on disk: nothing was changed
+     * @param fenceLog the checkpoint and fence log, still unread
+     * @param records the journal's records, still unread
+     * @param ledger an empty table
+     * @param steps the file operations
+     * @return the new checkpoint, or the previous one if no more records are synced
+     * @throws JournalCorruptException if synced data is damaged; nothing is changed
      */
     public static Checkpoint advance(
             final EntrySource fenceLog,
@@ -65,16 +63,13 @@ public final class CheckpointOrder {
     }
 
     /**
-     * Makes a checkpoint anew, from the journal's own records.
+     * Rebuilds a checkpoint in memory, by replaying the records from the start of history to {@code syncedPosition}.
      *
-     * @param history every resource as it was where the journal's history begins, of which nothing is read yet
-     * @param records of the journal, of which nothing is read yet
-     * @param journalId of the journal
-     * @param syncedPosition up to which the journal is on disk
-     * @param entryOffset of the first entry that the fence log still has
-     * @param ledger empty; takes every resource
-     * @return up to where it tells
-     * @throws JournalCorruptException if something is damaged that was on disk
+     * @param history every resource's state at the start of history, still unread
+     * @param records the journal's records, still unread
+     * @param entryOffset the offset of the first entry that the fence log still has
+     * @param ledger an empty table, which receives the resources
+     * @throws JournalCorruptException if synced data is damaged
      */
     public static Checkpoint anew(
             final EntrySource history,
@@ -98,7 +93,10 @@ public final class CheckpointOrder {
                 ledger.size());
     }
 
-    /** A file can go when the ledger has all its fences; the last one that has entries is being written, and stays. */
+    /**
+     * Skips the files whose entries the table covers. The last file with entries is kept, as it may still be appended
+     * to.
+     */
     private void skipJournaledFiles() {
         final EntryView entry = new EntryView();
         long end = fileBegin;

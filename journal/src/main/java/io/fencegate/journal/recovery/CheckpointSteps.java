@@ -1,23 +1,19 @@
 package io.fencegate.journal.recovery;
 
 /**
- * What a checkpoint does to the disk: a journal's directory, or a simulator's memory. The thread that writes it, beside
- * the gateway's own.
+ * The file operations that store a checkpoint, in a journal's directory or the simulator's memory. They run on the
+ * thread that builds the checkpoint, concurrently with the gateway.
  */
 public interface CheckpointSteps {
     /**
-     * Puts a checkpoint in its place: either it is there, whole and on disk, or the older one still counts.
+     * Installs a checkpoint atomically: after a crash it is either complete and synced, or the previous one still
+     * applies.
      *
-     * @param fenceLog number of the first file of the fence log that is read behind it
-     * @param checkpoint up to where it tells
-     * @param ledger that holds its resources
+     * @param fenceLog the number of the first fence log file to replay after it
+     * @param ledger the checkpoint's resources
      */
     void put(long fenceLog, Checkpoint checkpoint, FenceLedger ledger);
 
-    /**
-     * Removes what nobody reads any more: older checkpoints, and files of the fence log below a number.
-     *
-     * @param fenceLog number of the first file that stays
-     */
+    /** Removes the checkpoints and fence log files whose numbers are below {@code fenceLog}. */
     void removeBelow(long fenceLog);
 }

@@ -1,36 +1,30 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Where recovery gets the fence log from: its files, or a simulator's memory. First the resources of the checkpoint, then
- * the entries behind it. It reports what it finds, intact or not, and judges nothing. One thread.
+ * Supplies the fence log to recovery, from files or the simulator's memory: first the checkpoint's resources, then the
+ * entries after it. It reports damage, and leaves its classification to the caller. Not thread-safe.
  */
 public interface EntrySource {
-    /** What is being read, for messages. @return the path of the file */
+    /** Returns the path of the file being read, for error messages. */
     String file();
 
-    /** Which file the last entry was read from. @return its number; before the first entry that of the first file */
+    /** Returns the number of the file that the last entry came from; initially that of the first file. */
     long fileNumber();
 
-    /** Up to where the checkpoint tells. @return with the number of its resources */
+    /** Returns the checkpoint that the resources belong to. */
     Checkpoint checkpoint();
 
-    /**
-     * Reads the next resource of the checkpoint.
-     *
-     * @param resource filled
-     * @return false at the end, or where none stands that has the right checksum
-     */
+    /** Reads the checkpoint's next resource. Returns false at the end, or at a damaged one. */
     boolean nextResource(FenceState resource);
 
-    /** Highest offset that the slots call synced. @return in bytes, counted over all files */
+    /** Returns the highest synced offset in the slots, counted in bytes across all files. */
     long syncedOffset();
 
     /**
-     * Reads the next entry, or a {@link EntryView.Kind#DEFECT} where something stands that has not the right checksum;
-     * behind a defect it goes on with the next entry that has.
+     * Reads the next entry. Damaged data is reported as a {@link EntryView.Kind#DEFECT}, and reading then continues
+     * with the next intact entry.
      *
-     * @param entry filled
-     * @return false where nothing follows but the space kept ahead
+     * @return false if only preallocated space follows
      */
     boolean next(EntryView entry);
 }

@@ -4,17 +4,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One entry of the fence log as it was read, as plain values. The name's bytes are borrowed: valid until the view is
- * filled again.
+ * A reusable view of one fence log entry. The next read overwrites its values and its name buffer. Offsets count entry
+ * bytes across all fence log files.
  *
- * <p>Mutable and reused; one thread.
+ * <p>Not thread-safe.
  */
 public final class EntryView {
-    /** What an entry tells. */
+    /** The type of an entry. */
     public enum Kind {
-        /** Nothing that could be read: {@link EntryView#defect()} says why. */
+        /** Undecodable data, described by {@link EntryView#defect()}. */
         DEFECT,
-        /** A fence. */
+        /** A raised fence. */
         FENCE,
 
         /** A reclaimed fence. */
@@ -33,13 +33,7 @@ public final class EntryView {
     private long clientId;
     private long seal;
 
-    /**
-     * Fills this view with something that is no intact entry.
-     *
-     * @param foundOffset where it stands
-     * @param reason in words
-     * @return this
-     */
+    /** Makes this view describe the damaged data at an offset. */
     public EntryView defect(final long foundOffset, final String reason) {
         kind = Kind.DEFECT;
         defect = reason;
@@ -48,13 +42,12 @@ public final class EntryView {
     }
 
     /**
-     * Fills in where an entry with the right checksum was found.
+     * Sets the offsets of an intact entry.
      *
-     * @param foundOffset where it stands
-     * @param endOffset where the next one begins
-     * @param fileOffset where it says that it stands
-     * @param syncedOffset known when it was appended
-     * @return this
+     * @param foundOffset the offset at which it was read
+     * @param endOffset the offset of the next entry
+     * @param fileOffset the offset stored in the entry
+     * @param syncedOffset the synced offset when it was appended
      */
     public EntryView found(
             final long foundOffset, final long endOffset, final long fileOffset, final long syncedOffset) {
@@ -65,18 +58,7 @@ public final class EntryView {
         return this;
     }
 
-    /**
-     * Fills in a fence.
-     *
-     * @param handle of the resource
-     * @param token of the fence
-     * @param clientId of the grant
-     * @param seal of the grant
-     * @param buffer that holds the name
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return this
-     */
+    /** Makes this view a raised fence. Wraps the name without copying it. */
     public EntryView fence(
             final int handle,
             final long token,
@@ -94,13 +76,7 @@ public final class EntryView {
         return this;
     }
 
-    /**
-     * Fills in a reclaimed fence.
-     *
-     * @param handle that becomes vacant
-     * @param token of its fence
-     * @return this
-     */
+    /** Makes this view a reclaimed fence, which vacates the handle. */
     public EntryView reclaim(final int handle, final long token) {
         kind = Kind.RECLAIM;
         this.handle = handle;
@@ -111,57 +87,53 @@ public final class EntryView {
         return this;
     }
 
-    /** What this entry tells. @return the kind */
     public Kind kind() {
         return kind;
     }
 
-    /** Why this is no entry. @return in words */
+    /** Returns a description of the damage, if the kind is {@link Kind#DEFECT}. */
     public String defect() {
         return defect;
     }
 
-    /** Where it was found. @return offset in the fence log, in bytes */
+    /** Returns the offset at which the entry was read. */
     public long foundOffset() {
         return foundOffset;
     }
 
-    /** Where the next one begins. @return offset in the fence log, in bytes */
+    /** Returns the offset of the next entry. */
     public long endOffset() {
         return endOffset;
     }
 
-    /** Where it says that it stands. @return offset in the fence log, in bytes */
+    /** Returns the offset stored in the entry, which differs from {@link #foundOffset()} if the entry is misplaced. */
     public long fileOffset() {
         return fileOffset;
     }
 
-    /** Synced offset known when it was appended. @return offset in the fence log, in bytes */
+    /** Returns the synced offset when the entry was appended. */
     public long syncedOffset() {
         return syncedOffset;
     }
 
-    /** Handle of the resource. @return from 0 */
     public int handle() {
         return handle;
     }
 
-    /** Token of the fence. @return the token */
     public long token() {
         return token;
     }
 
-    /** Client of the fence's grant. @return the clientId */
     public long clientId() {
         return clientId;
     }
 
-    /** Seal of the fence's grant. @return the seal, 0 without a key */
+    /** Returns the seal of the fence's grant, or 0 if no seal key was in use. */
     public long seal() {
         return seal;
     }
 
-    /** Name of the resource. @return a borrowed view of exactly its bytes */
+    /** Returns the resource's name, valid until the next read. */
     public DirectBuffer name() {
         return name;
     }

@@ -19,15 +19,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 /**
- * All resources as fence log and journal tell them, and what neither may contradict: handles are given densely, one to a
- * name; tokens never fall (S3); sequences under one token are 1, 2, 3 … (S4). Both remember the same opens in the same
- * order, so one may only know more than the other: the fence is the higher of both.
+ * The off-heap table of all resources, which recovery builds from the fence log and the journal. It enforces their
+ * invariants: handles are consecutive and have one name each, tokens never decrease (S3), and each token's sequences
+ * are 1, 2, 3 … (S4). Both sources record the same opens in the same order, so one can only be ahead of the other, and
+ * a resource's fence is the higher of the two.
  *
- * <p>A reclaim ends a handle's name. Whichever of the two is read second may still mention that name, and is skipped there:
- * a handle's tokens rise across names, so such a fence has a token up to the reclaimed one.
+ * <p>A reclaim ends a handle's name. The source that is read second may still mention that name, and such entries are
+ * skipped. They are recognised by a token at or below the reclaimed one, since a handle's tokens rise across names.
  *
- * <p>The fence log is read first. Every method that takes something returns what is wrong with it in words, or null.
- * Kept outside the heap. One thread.
+ * <p>Recovery reads the fence log first. Each method that updates the table returns a description of the violated
+ * invariant, or null. Not thread-safe.
  */
 public final class FenceLedger implements AutoCloseable {
     private final ResourceMemory memory;
@@ -36,20 +37,15 @@ public final class FenceLedger implements AutoCloseable {
     private long floor;
 
     /**
-     * An empty ledger.
+     * Creates an empty table.
      *
-     * @param nameSeed by which names are spread over its index: random, and known to no client; decides nothing
+     * @param nameSeed the seed of the name index; it must be random and unknown to clients, and affects no result
      */
     public FenceLedger(final long nameSeed) {
         memory = new ResourceMemory(nameSeed);
     }
 
-    /**
-     * Takes the next resource of a checkpoint.
-     *
-     * @param resource as the checkpoint tells it
-     * @return what is wrong with it, or null
-     */
+    /** Adds the next resource of a checkpoint. Returns the violation, or null. */
     public String restore(final FenceState resource) {
         if (resource.handle() != memory.size()) {
             return "checkpoint handles are not consecutive: handle=" + resource.handle() + " expected=" + memory.size();
@@ -84,17 +80,12 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putLong(sealAt, resource.seal());
     }
 
-    /** The fence log gave so many handles before its first entry that follows. */
+    /** Sets the number of handles that were assigned before the next fence log entry. */
     void expectLogged(final int resources) {
         logged = resources;
     }
 
-    /**
-     * Takes a fence of the fence log.
-     *
-     * @param entry that holds a fence or a reclaim
-     * @return what is wrong with it, or null
-     */
+    /** Applies a fence or a reclaim from the fence log. Returns the violation, or null. */
     public String apply(final EntryView entry) {
         final int handle = entry.handle();
         if (entry.kind() == EntryView.Kind.RECLAIM) {
@@ -117,10 +108,8 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     /**
-     * Takes the fence of a resource as another ledger has it, which knows more than this one: by handle, 0, 1, 2 …
-     *
-     * @param resource of the other ledger
-     * @return what is wrong with it, or null
+     * Takes over a resource's fence from a table that is further ahead. Call it in handle order. Returns the violation,
+     * or null.
      */
     String raise(final FenceState resource) {
         final int handle = resource.handle();
@@ -138,10 +127,10 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     /**
-     * Makes a handle vacant, unless that is already known.
+     * Vacates a handle, unless this reclaim was already applied.
      *
-     * @param isJournaled whether the journal says so, or only the fence log
-     * @return what is wrong with it, or null
+     * @param isJournaled whether the journal holds the reclaim, or only the fence log does
+     * @return the violation, or null
      */
     String reclaim(final int handle, final long token, final boolean isJournaled) {
         if (handle < 0 || token <= 0) {
@@ -183,7 +172,7 @@ public final class FenceLedger implements AutoCloseable {
         return handle >= 0 && handle < memory.size() && token > 0 && token <= reclaimedToken(memory.slot(handle));
     }
 
-    /** Whether a record is of a resource whose reclaim the fence log has reported, and the journal has yet to. */
+    /** Returns whether a record's resource is reclaimed in the fence log, but not yet in the records read so far. */
     private boolean precedesReclaim(final RecordView record) {
         return isReclaimed(record.handle(), record.token()) && !isReclaimJournaled(memory.slot(record.handle()));
     }
@@ -199,12 +188,7 @@ public final class FenceLedger implements AutoCloseable {
                         + token;
     }
 
-    /**
-     * Takes a record of the journal.
-     *
-     * @param record verified by its chain
-     * @return what is wrong with it, or null
-     */
+    /** Applies a record that a {@link RecordChain} has verified. Returns the violation, or null. */
     public String apply(final RecordView record) {
         return switch (record.kind()) {
             case WRITE_ACCEPTED -> accepted(record);
@@ -217,10 +201,8 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     /**
-     * Takes the floor of a checkpoint, or the one with which a generation began: least fence of every resource.
-     *
-     * @param token of the floor, 0 for none
-     * @return what is wrong with it, or null
+     * Applies the token floor of a checkpoint or a generation's start record; 0 means none. Returns the violation, or
+     * null.
      */
     String floored(final long token) {
         if (token < floor) {
@@ -323,7 +305,7 @@ public final class FenceLedger implements AutoCloseable {
         return "handle was never assigned: handle=" + handle + " resources=" + known;
     }
 
-    /** Least fence of every resource. @return its token, 0 for none */
+    /** Returns the token floor, or 0 if there is none. */
     public long floor() {
         return floor;
     }
@@ -333,12 +315,12 @@ public final class FenceLedger implements AutoCloseable {
         return memory.size();
     }
 
-    /** Length of their names. @return in bytes, all together */
+    /** Returns the total length of all names, in bytes. */
     public long nameBytes() {
         return memory.nameBytes();
     }
 
-    /** Handles whose fence or reclaim only the fence log knows. @return count */
+    /** Returns the number of handles whose fence or reclaim only the fence log holds. */
     public int unjournaled() {
         int count = 0;
         for (int handle = 0; handle < memory.size(); handle++) {
@@ -349,7 +331,7 @@ public final class FenceLedger implements AutoCloseable {
         return count;
     }
 
-    /** Whether a checkpoint of this ledger makes an entry of the fence log unnecessary. */
+    /** Returns whether a checkpoint of this table makes a fence log entry obsolete. */
     boolean holds(final EntryView entry) {
         final int handle = entry.handle();
         if (entry.kind() == EntryView.Kind.DEFECT || handle < 0 || handle >= memory.size()) {
@@ -365,11 +347,10 @@ public final class FenceLedger implements AutoCloseable {
     }
 
     /**
-     * Tells a resource, its fence at the higher of both.
+     * Reads a resource, with the higher of its journaled and logged fences.
      *
-     * @param handle of it
-     * @param resource filled; its name is valid until the ledger takes something
-     * @return the resource
+     * @param resource receives the state; its name is valid until the table is next updated
+     * @return {@code resource}
      */
     public FenceState read(final int handle, final FenceState resource) {
         if (handle < 0 || handle >= memory.size()) {
@@ -395,7 +376,7 @@ public final class FenceLedger implements AutoCloseable {
                         UnsafeApi.getLong(slot + LAST_LOCATOR));
     }
 
-    /** Gives the memory back. The ledger is empty then, and may be filled anew. */
+    /** Frees the off-heap memory. The table is then empty, and can be reused. */
     @Override
     public void close() {
         memory.close();

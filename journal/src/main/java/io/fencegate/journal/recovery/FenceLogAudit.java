@@ -1,10 +1,10 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Holds the fence log against the journal's own records, replayed from the first one that is kept: the checkpoint must
- * say what the records up to its position say, and the fences raised since must agree with them.
+ * Checks the fence log against the journal's records, replayed from the start of history. The checkpoint must match the
+ * records up to its position, and later fence log entries must agree with the records too.
  *
- * <p>Pure; one thread.
+ * <p>Deterministic. Not thread-safe.
  */
 public final class FenceLogAudit {
     private final EntrySource fenceLog;
@@ -14,10 +14,10 @@ public final class FenceLogAudit {
     private final FenceState found = new FenceState();
 
     /**
-     * Begins an audit.
+     * Creates an audit.
      *
-     * @param fenceLog of which nothing is read yet
-     * @param replayed takes the journal's records, one after the other
+     * @param fenceLog the checkpoint and fence log, still unread
+     * @param replayed the table to which the caller applies the journal's records
      */
     public FenceLogAudit(final EntrySource fenceLog, final FenceLedger replayed) {
         this.fenceLog = fenceLog;
@@ -26,9 +26,9 @@ public final class FenceLogAudit {
     }
 
     /**
-     * Begins where retention has let history begin, before the first record is taken.
+     * Loads the start of history. Call it before the first record is applied.
      *
-     * @param history every resource as it was there; nothing of it is read yet
+     * @param history every resource's state at the start of history, still unread
      * @throws JournalCorruptException if it is damaged, or the checkpoint contradicts it
      */
     public void beginAt(final EntrySource history) {
@@ -39,10 +39,10 @@ public final class FenceLogAudit {
     }
 
     /**
-     * The ledger has taken the record at a position. Compares the checkpoint when this is its own.
+     * Compares the table with the checkpoint, if this is the checkpoint's position. Call it after each record is
+     * applied.
      *
-     * @param position of the record
-     * @throws JournalCorruptException if the checkpoint says something else
+     * @throws JournalCorruptException if they differ
      */
     public void onReplayed(final long position) {
         if (position != checkpoint.position()) {
@@ -90,10 +90,10 @@ public final class FenceLogAudit {
     }
 
     /**
-     * The journal is read to its end: reads the entries behind the checkpoint.
+     * Checks the entries after the checkpoint. Call it after the journal's last record.
      *
-     * @param generationHighest of the journal
-     * @throws JournalCorruptException if they are damaged, or contradict the records
+     * @param generationHighest the journal's highest generation
+     * @throws JournalCorruptException if the entries are damaged, or contradict the records
      */
     public void finish(final long generationHighest) {
         FenceLogReplay.readBehind(fenceLog, replayed).checkGeneration(generationHighest);

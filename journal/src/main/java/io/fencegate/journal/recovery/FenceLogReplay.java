@@ -1,10 +1,10 @@
 package io.fencegate.journal.recovery;
 
 /**
- * What the fence log remembers: the checkpoint, and the fences raised since. A torn tail, which was never answered, is
- * dropped; damage at or below what is known to be synced is corruption.
+ * Replays the checkpoint and the fence log entries after it. A torn tail was never acknowledged, and is dropped. Damage
+ * below the synced offset is corruption.
  *
- * <p>Pure; one thread; immutable once read.
+ * <p>Deterministic. Not thread-safe while reading, and immutable afterwards.
  */
 public final class FenceLogReplay {
     private final EntrySource source;
@@ -23,12 +23,9 @@ public final class FenceLogReplay {
     }
 
     /**
-     * Reads it all.
+     * Reads the checkpoint and all entries into an empty table.
      *
-     * @param source of checkpoint and entries
-     * @param ledger empty; takes what they tell
-     * @return how far they go
-     * @throws JournalCorruptException if something that was synced is damaged, missing or impossible
+     * @throws JournalCorruptException if synced data is damaged or missing, or violates an invariant
      */
     public static FenceLogReplay read(final EntrySource source, final FenceLedger ledger) {
         final FenceLogReplay replay = new FenceLogReplay(source, ledger);
@@ -37,12 +34,12 @@ public final class FenceLogReplay {
         return replay;
     }
 
-    /** Reads the checkpoint alone. */
+    /** Reads only the checkpoint. */
     static void restore(final EntrySource source, final FenceLedger ledger) {
         new FenceLogReplay(source, ledger).restore();
     }
 
-    /** Reads the entries behind the checkpoint into a ledger that took the journal's records. */
+    /** Reads the entries after the checkpoint into a table that already has the journal's records. */
     static FenceLogReplay readBehind(final EntrySource source, final FenceLedger ledger) {
         final FenceLogReplay replay = new FenceLogReplay(source, ledger);
         ledger.expectLogged(replay.checkpoint.resources());
@@ -124,17 +121,16 @@ public final class FenceLogReplay {
         }
     }
 
-    /** Up to where the checkpoint tells. @return the checkpoint */
     public Checkpoint checkpoint() {
         return checkpoint;
     }
 
-    /** Where the next entry would stand. @return in bytes, counted over all files */
+    /** Returns the offset after the last valid entry, counted across all files. */
     public long endOffset() {
         return endOffset;
     }
 
-    /** What of the tail was dropped, for it was never synced. @return in words, null if nothing was */
+    /** Returns a description of the unsynced tail that was dropped, or null if there is none. */
     public String torn() {
         return tornReason == null ? null : "offset=" + endOffset + " reason: " + tornReason;
     }

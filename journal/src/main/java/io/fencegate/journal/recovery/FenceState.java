@@ -4,10 +4,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * All that is remembered of one resource, as plain values: its name, its fence, and the last accepted record. The name's
- * bytes are borrowed: valid until the view is filled again, or its source reads on.
+ * A reusable view of one resource's state: its name, its fence and its last accepted record. The name buffer is valid
+ * until the view is filled again or its source advances. The {@code last…} values are 0 if no write was accepted.
  *
- * <p>Mutable and reused; one thread. What a resource without an accepted record does not have is 0.
+ * <p>Not thread-safe.
  */
 public final class FenceState {
     /** The locator of a deletion, which is never read back. */
@@ -29,17 +29,12 @@ public final class FenceState {
     private long reclaimedToken;
     private boolean isReclaimJournaled = true;
 
-    /** A view of nothing. */
     public FenceState() {}
 
     /**
-     * Fills in the fence.
+     * Sets the fence, and clears the reclaim.
      *
-     * @param newToken of the fence
-     * @param newClientId of the grant
-     * @param newSeal of the grant
      * @param isJournaled whether the journal holds this fence, or only the fence log does
-     * @return this
      */
     public FenceState fence(
             final long newToken, final long newClientId, final long newSeal, final boolean isJournaled) {
@@ -51,11 +46,10 @@ public final class FenceState {
     }
 
     /**
-     * Fills in what the handle was used for before. Call it after {@link #fence}.
+     * Sets the handle's last reclaim. Call it after {@link #fence}.
      *
-     * @param newToken of the last fence that was reclaimed from the handle, or 0
+     * @param newToken the token of the last fence that was reclaimed from the handle, or 0
      * @param isJournaled whether the journal holds that reclaim, or only the fence log does
-     * @return this
      */
     public FenceState reclaimed(final long newToken, final boolean isJournaled) {
         reclaimedToken = newToken;
@@ -63,15 +57,7 @@ public final class FenceState {
         return this;
     }
 
-    /**
-     * Fills in the last accepted record.
-     *
-     * @param newToken of the record
-     * @param newSequence of the record
-     * @param newPayloadCrc of the record
-     * @param newRunningCrc over the payload CRCs of the fence's token
-     * @return this
-     */
+    /** Sets the token, sequence and payload CRC of the last accepted record, and the {@link #runningCrc()}. */
     public FenceState last(
             final long newToken, final long newSequence, final int newPayloadCrc, final int newRunningCrc) {
         lastToken = newToken;
@@ -81,14 +67,7 @@ public final class FenceState {
         return this;
     }
 
-    /**
-     * Fills in where the last accepted record stands.
-     *
-     * @param generation of the record
-     * @param position of the record
-     * @param locator of the record
-     * @return this
-     */
+    /** Sets the location of the last accepted record. */
     public FenceState lastRecord(final long generation, final long position, final long locator) {
         lastGeneration = generation;
         lastPosition = position;
@@ -96,15 +75,7 @@ public final class FenceState {
         return this;
     }
 
-    /**
-     * Points at the name.
-     *
-     * @param newHandle of the resource
-     * @param buffer that holds the name
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return this
-     */
+    /** Sets the handle, and wraps the name without copying it. */
     public FenceState named(final int newHandle, final DirectBuffer buffer, final int offset, final int length) {
         handle = newHandle;
         name.wrap(buffer, offset, length);
@@ -116,72 +87,66 @@ public final class FenceState {
         return name;
     }
 
-    /** Handle of the resource. @return from 0 */
     public int handle() {
         return handle;
     }
 
-    /** Name of the resource. @return a borrowed view of exactly its bytes */
+    /** Returns the resource's name, without copying it. */
     public DirectBuffer name() {
         return name;
     }
 
-    /** Name of the resource, for messages. @return as text */
+    /** Returns the resource's name as a new string, for messages. */
     public String nameText() {
         return name.getStringWithoutLengthUtf8(0, name.capacity());
     }
 
-    /** The fence. @return its token */
+    /** Returns the fence's token. */
     public long token() {
         return token;
     }
 
-    /** Client of the fence's grant. @return the clientId */
+    /** Returns the client ID of the fence's grant. */
     public long clientId() {
         return clientId;
     }
 
-    /** Seal of the fence's grant. @return the seal, 0 without a key */
+    /** Returns the seal of the fence's grant, or 0 if no seal key was in use. */
     public long seal() {
         return seal;
     }
 
-    /** Whether the journal holds this fence. @return false if only the fence log does */
+    /** Returns whether the journal holds this fence; false if only the fence log does. */
     public boolean isJournaled() {
         return journaled;
     }
 
-    /** Token of the last accepted record. @return 0 if there is none */
     public long lastToken() {
         return lastToken;
     }
 
-    /** Sequence of the last accepted record. @return 0 if there is none */
     public long lastSequence() {
         return lastSequence;
     }
 
-    /** Payload CRC of the last accepted record. @return 0 if there is none */
     public int lastPayloadCrc() {
         return lastPayloadCrc;
     }
 
-    /** CRC32C over the payload CRCs of the fence's token. @return 0 if nothing was accepted under it */
+    /** Returns the CRC-32C over the payload CRCs accepted under the fence's token, or 0 if there are none. */
     public int runningCrc() {
         return runningCrc;
     }
 
-    /** Generation of the last accepted record. @return 0 if there is none */
     public long lastGeneration() {
         return lastGeneration;
     }
 
-    /** Position of the last accepted record. @return 0 if there is none */
     public long lastPosition() {
         return lastPosition;
     }
 
-    /** Locator of the last accepted record. @return 0 if there is none */
+    /** Returns the locator of the last accepted record; 0 if there is none, and -1 if it is a deletion. */
     public long lastLocator() {
         return lastLocator;
     }

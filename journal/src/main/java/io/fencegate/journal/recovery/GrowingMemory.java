@@ -3,9 +3,9 @@ package io.fencegate.journal.recovery;
 import org.agrona.UnsafeApi;
 
 /**
- * Memory outside the heap that grows with what it holds; its address changes whenever it does.
+ * A growable block of off-heap memory. Growing may change its address.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class GrowingMemory implements AutoCloseable {
     private static final long LENGTH_FIRST = 64 << 10;
@@ -13,7 +13,7 @@ final class GrowingMemory implements AutoCloseable {
     private long address;
     private long length;
 
-    /** Holds at least so many bytes from now on. What is new is not zeroed. */
+    /** Grows the block to at least {@code needed} bytes. New bytes are not zeroed. */
     void ensure(final long needed) {
         if (needed > length) {
             final long grown = Math.max(needed, Math.max(LENGTH_FIRST, 2 * length));
@@ -22,7 +22,6 @@ final class GrowingMemory implements AutoCloseable {
         }
     }
 
-    /** Where it starts now. */
     long address() {
         return address;
     }

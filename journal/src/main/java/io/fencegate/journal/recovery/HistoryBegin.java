@@ -1,24 +1,23 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Lets a journal's history begin later, by the rules of recovery: what is to be removed is read and verified once more, and
- * every resource is remembered as it was where the rest begins. So an audit of the rest misses nothing.
+ * Computes a later start of history for retention. It replays and verifies the records to be removed, and captures
+ * every resource's state at the new start, so that the retained records can still be fully verified.
  *
- * <p>Pure; one thread.
+ * <p>Deterministic and stateless.
  */
 public final class HistoryBegin {
     private HistoryBegin() {}
 
     /**
-     * Reads on from where history begins to where it is to begin.
+     * Replays the records from the current start of history to the new one.
      *
-     * @param before what the last retention left, of which nothing is read yet
-     * @param records of the journal, of which nothing is read yet
-     * @param journalId of the journal
-     * @param target record behind which history is to begin; on disk, and told of by a checkpoint
-     * @param ledger empty; takes every resource as it was there
-     * @return the place behind that record
-     * @throws JournalCorruptException if something is damaged on the way: it must not be removed
+     * @param before every resource's state at the current start, still unread
+     * @param records the journal's records, still unread
+     * @param target the record after which history is to start; it must be synced and covered by a checkpoint
+     * @param ledger an empty table, which receives every resource's state at the target
+     * @return the new start of history
+     * @throws JournalCorruptException if a replayed record is damaged; the records must then not be removed
      */
     public static Checkpoint advance(
             final EntrySource before,

@@ -1,24 +1,21 @@
 package io.fencegate.journal.recovery;
 
 /**
- * The rules of recovery: verifies what fence log and journal hold behind the checkpoint, brings every fence to the higher
- * of both, and says with what the next generation begins.
+ * Recovers a journal: verifies the fence log entries and records after the checkpoint, sets each fence to the higher of
+ * the two sources, and returns the state from which the next generation starts.
  *
- * <p>Pure; one thread.
+ * <p>Deterministic and stateless.
  */
 public final class JournalRecovery {
     private JournalRecovery() {}
 
     /**
-     * Reads fence log and journal.
+     * Replays the fence log and the journal.
      *
-     * @param entries of the fence log
-     * @param records of the journal
-     * @param journalId of the fence log
-     * @param syncedPosition that the fence log knows
-     * @param ledger empty; takes all that is found
-     * @return what was found
-     * @throws JournalCorruptException if something is damaged or missing where it must not be
+     * @param journalId the journal ID stored in the fence log
+     * @param syncedPosition the synced position stored in the fence log
+     * @param ledger an empty table, which receives the resources
+     * @throws JournalCorruptException if synced data is damaged or missing
      */
     public static RecoveryPlan recover(
             final EntrySource entries,
@@ -44,7 +41,7 @@ public final class JournalRecovery {
                 fenceLog.checkpoint(), end, count, ledger.unjournaled(), fenceLog.torn(), chain.cut(), chain.passed());
     }
 
-    /** Reads on up to a position, or to the end of the journal. */
+    /** Applies records up to {@code positionLast} or the end of the journal, and returns their number. */
     static long replay(
             final RecordChain chain, final RecordSource records, final FenceLedger ledger, final long positionLast) {
         final RecordView record = new RecordView();

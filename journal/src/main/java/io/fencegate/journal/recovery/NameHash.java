@@ -4,10 +4,10 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Scatters names over an index: SipHash-2-4 under a seed that no client knows, so that nobody can choose names that fall
- * on one place. A hash never stands for a name; what is found by it is compared byte by byte.
+ * Hashes resource names with SipHash-2-4 and a secret seed, so that clients cannot choose names that collide in the
+ * index. Equal hashes prove nothing: callers also compare the names.
  *
- * <p>One thread; does not allocate.
+ * <p>Not thread-safe. Does not allocate.
  */
 final class NameHash {
     private static final int LENGTH_SHIFT = 56;

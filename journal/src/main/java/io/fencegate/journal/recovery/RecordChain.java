@@ -1,15 +1,15 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Reads the records of all generations in order and verifies that they are one chain: every checksum, every position,
- * every link to the record before, every take-over of a new generation from the one before.
+ * Reads the records of all generations in order, and verifies that they form one chain: each checksum, each position,
+ * each link to the previous record, and each generation's start record.
  *
- * <p>A generation ends where the next one takes over: the first record of a generation stands at the position behind the
- * last good one, and carries its CRC. So what was cut at an earlier start stays in its generation's files and is never
- * read again. Damage behind which no generation takes over is judged at the end: at or below the highest synced position
- * known, it is corruption; wholly above, it is cut.
+ * <p>A generation ends where the next one takes over: the new generation's first record has the position after the last
+ * valid record, and carries that record's CRC. Data that an earlier recovery truncated therefore stays in its files and
+ * is never delivered. Damage after which no generation takes over is classified at the end. At or below the highest
+ * known synced position it is corruption; entirely above, it is a tail to truncate.
  *
- * <p>Pure; one thread.
+ * <p>Deterministic. Not thread-safe.
  */
 public final class RecordChain {
     private final RecordSource source;
@@ -31,12 +31,11 @@ public final class RecordChain {
     private long salvaged;
 
     /**
-     * Starts behind a checkpoint.
+     * Creates a chain that starts after a checkpoint.
      *
-     * @param source of the records
-     * @param journalId to which every generation must belong
-     * @param checkpoint behind which the first record is read; {@link Checkpoint#NONE} for position 1
-     * @param syncedPosition highest one known from elsewhere, 0 if none
+     * @param journalId the journal to which every generation must belong
+     * @param checkpoint the point after which the first record is read; {@link Checkpoint#NONE} for position 1
+     * @param syncedPosition the highest synced position known from other sources, or 0
      */
     public RecordChain(
             final RecordSource source, final long journalId, final Checkpoint checkpoint, final long syncedPosition) {
@@ -47,11 +46,10 @@ public final class RecordChain {
     }
 
     /**
-     * Reads the next record of a journal to which nothing is added any more.
+     * Reads the next verified record of a journal that is not being written.
      *
-     * @param record filled with a verified record
-     * @return false at the end of the journal, which has then been judged
-     * @throws JournalCorruptException if damage stands at or below the synced position, or the journal ends below it
+     * @return false at the end of the journal, after {@link #judgeEnd} has validated it
+     * @throws JournalCorruptException if there is damage at or below the synced position, or the journal ends below it
      */
     public boolean next(final RecordView record) {
         if (poll(record)) {
@@ -65,10 +63,9 @@ public final class RecordChain {
     }
 
     /**
-     * Reads the next record if it is there; the source may have more later.
+     * Reads the next verified record, if there is one. The source may have more later.
      *
-     * @param record filled with a verified record
-     * @return false if there is none so far; {@link #judgeEnd} says what that means
+     * @return false if there is none so far; {@link #judgeEnd} determines whether that is due to damage
      */
     public boolean poll(final RecordView record) {
         begin(record);
@@ -83,7 +80,7 @@ public final class RecordChain {
         return false;
     }
 
-    /** Goes to where it starts, once; {@link #poll} does so by itself. */
+    /** Seeks to the checkpoint, on the first call only. {@link #poll} calls this itself. */
     void begin(final RecordView record) {
         if (begun) {
             return;
@@ -101,14 +98,14 @@ public final class RecordChain {
         generations = 1;
         inGeneration = !checkpoint.isEndOfGeneration();
         if (defect != null) {
-            // The checkpoint tells all that this record did, and the next one vouches for it by its link. Without one
-            // behind it this is damage like any other, to a record that was on disk.
+            // The checkpoint holds this record's effect, so the damage is harmless if the next record chains to it.
+            // Otherwise it is damage to a synced record.
             damage = new Cut(generation, source.file(), position, defect, 0);
             syncedPosition = Math.max(syncedPosition, position);
         }
     }
 
-    /** Goes behind the checkpoint; returns what is wrong with its last record, or null. */
+    /** Seeks past the checkpoint's last record. Returns that record's defect, or null. */
     private String resume(final RecordView record) {
         if (!source.resume(checkpoint, record)) {
             throw new JournalCorruptException(
@@ -150,7 +147,10 @@ public final class RecordChain {
         return true;
     }
 
-    /** What the checkpoint's own start, or its cut, has passed over: another generation takes over behind its position. */
+    /**
+     * Returns whether the recovery or repair that wrote the checkpoint discarded this generation, so that a later one
+     * takes over.
+     */
     private boolean isVoid(final long younger) {
         return checkpoint.position() > 0 && younger > checkpoint.generation() && younger < checkpoint.generationLast();
     }
@@ -234,13 +234,13 @@ public final class RecordChain {
     }
 
     /**
-     * Judges what stands behind the last record that was read.
+     * Validates the end of the journal, by scanning the data after the last valid record.
      *
-     * @throws JournalCorruptException if damage stands at or below the synced position, or the journal ends below it
+     * @throws JournalCorruptException if there is damage at or below the synced position, or the journal ends below it
      */
     public void judgeEnd() {
         salvaged = 0;
-        // The search below reads all that is left: not needed where the damage is known to be corruption.
+        // Fail before the scan below, which reads all remaining data, if the damage is already known to be corruption.
         judgeDamage();
         final boolean isUntouched = position == checkpoint.position() && checkpoint.isEndOfGeneration();
         for (long g = Math.max(isUntouched ? generation + 1 : generation, 1); g <= generationRead; g++) {
@@ -284,50 +284,52 @@ public final class RecordChain {
         return Integer.toHexString(crc);
     }
 
-    /** Position of the last good record so far. @return 0 if there is none */
+    /** Returns the position of the last valid record, or 0 if there is none. */
     public long position() {
         return position;
     }
 
-    /** CRC of the last good record so far. @return 0 if there is none */
+    /** Returns the CRC of the last valid record, or 0 if there is none. */
     public int crc() {
         return crc;
     }
 
-    /** Locator of the last good record so far. @return 0 if there is none */
+    /** Returns the locator of the last valid record, or 0 if there is none. */
     public long locator() {
         return locator;
     }
 
-    /** Generation of the last good record so far. @return 0 if there is none */
+    /** Returns the generation of the last valid record, or 0 if there is none. */
     public long generation() {
         return generation;
     }
 
-    /** Generations that hold good records so far. @return from 0 */
+    /** Returns the number of generations in which valid records were read. */
     public long generations() {
         return generations;
     }
 
-    /** Highest generation seen, with or without good records. @return 0 if there is none */
+    /** Returns the highest generation entered, with or without valid records, or 0 if there is none. */
     public long generationHighest() {
         return generationRead;
     }
 
-    /** Highest synced position known so far. @return from 0 */
+    /** Returns the highest synced position known so far, or 0. */
     public long syncedPosition() {
         return syncedPosition;
     }
 
-    /** What is wrong with the checkpoint's last record, for which the next one vouches. @return null if nothing is */
+    /**
+     * Returns the damage to the checkpoint's last record that was skipped because the next record chains to it, or
+     * null.
+     */
     public Cut passed() {
         return passed;
     }
 
     /**
-     * What stands behind the last good record and does not follow it: what is cut, once {@link #judgeEnd} has let it pass.
-     *
-     * @return null where nothing was met
+     * Returns the damage after the last valid record, or null. Once {@link #judgeEnd} has returned, it is a tail to
+     * truncate.
      */
     public Cut cut() {
         return damage;

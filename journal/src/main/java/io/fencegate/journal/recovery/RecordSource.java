@@ -1,48 +1,43 @@
 package io.fencegate.journal.recovery;
 
 /**
- * Where recovery gets its records from: a journal's directory, or a simulator's memory. It reports what it finds, intact
- * or not, and judges nothing. One thread.
+ * Supplies records to recovery, from a journal's directory or the simulator's memory. It reports damage, and leaves its
+ * classification to the caller. Not thread-safe.
  */
 public interface RecordSource {
     /**
-     * Goes to the place behind a checkpoint, before anything is read: the next record is the one behind its position, also
-     * where the checkpoint's own is damaged; or, at the end of a generation, the next generation follows.
+     * Seeks past a checkpoint's last record, even if that record is damaged. Call it before any read. If the checkpoint
+     * ends its generation, reading continues with {@link #nextGeneration}.
      *
-     * @param checkpoint that tells of a record
-     * @param record filled with what stands where that record stood, intact or not
-     * @return false if the file is missing in which it stood
+     * @param checkpoint one whose position is at least 1
+     * @param record receives the data stored at that record's locator, intact or not
+     * @return false if that record's file is missing
      */
     boolean resume(Checkpoint checkpoint, RecordView record);
 
-    /**
-     * Goes on to the next generation, in rising order of their numbers.
-     *
-     * @return false if there is none
-     */
+    /** Moves to the next higher generation. Returns false if there is none. */
     boolean nextGeneration();
 
-    /** Number of the generation that is being read. @return as its directory says */
+    /** Returns the number of the generation being read, according to its directory name. */
     long generation();
 
-    /** What is being read, for messages. @return the path of a file or directory */
+    /** Returns the path of the file or directory being read, for error messages. */
     String file();
 
     /**
-     * Reads the next record of this generation, or a {@link RecordView.Kind#DEFECT} where something stands that is none.
-     * A record whose checksum is wrong is still filled in as it was read.
+     * Reads this generation's next record, or a {@link RecordView.Kind#DEFECT} for undecodable data. A record with a
+     * wrong checksum is still decoded.
      *
-     * @param record filled
-     * @return false at the end of what can be read in order
+     * @return false at the end of what can be read sequentially
      */
     boolean next(RecordView record);
 
     /**
-     * Looks for records that stand in a generation behind the last intact one that {@link #next} returned: behind a hole,
-     * or behind damage. Only records with the right checksum are told.
+     * Scans a generation for records after the last intact one that {@link #next} returned, that is, after a hole or
+     * damage.
      *
-     * @param generation that was read before
-     * @param handler of what is found
+     * @param generation a generation that has been read
+     * @param handler receives the records whose checksums match
      */
     void salvage(long generation, RecordHandler handler);
 }

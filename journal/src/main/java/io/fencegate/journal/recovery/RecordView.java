@@ -322,7 +322,7 @@ public final class RecordView {
         return generation;
     }
 
-    /** {@return the record's segment and offset within its generation, or 0 if it was salvaged from a damaged tail} */
+    /** {@return the record's segment and offset within its generation} */
     public long locator() {
         return locator;
     }
@@ -471,9 +471,9 @@ public final class RecordView {
     /**
      * Internal: describes the payload of a refused write.
      *
-     * @param length in bytes, or -1
-     * @param checksum the client's
-     * @return this
+     * @param length the payload's length in bytes, or -1
+     * @param checksum the client's checksum of the payload
+     * @return this view
      */
     public RecordView refusedPayload(final int length, final int checksum) {
         refusedLength = length;

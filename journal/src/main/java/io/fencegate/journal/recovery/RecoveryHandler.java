@@ -1,24 +1,24 @@
 package io.fencegate.journal.recovery;
 
-/** Is told what the journal remembers. Called by the thread that opens the journal. */
+/** Receives the recovered state, on the thread that opens the journal. */
 public interface RecoveryHandler {
-    /** The writer's lock is ours, and there is something to recover: it is read from now on. */
+    /** Called once the writer lock is held, before an existing journal is read. Not called for a new journal. */
     void onRecovering();
 
     /**
-     * All is read and verified, and the resources follow.
+     * Called once everything is read and verified, before the first {@link #onResource}.
      *
-     * @param resources how many there are
-     * @param nameBytes of all their names together
+     * @param resources the number of handles, including vacant ones
+     * @param nameBytes the total length of their names
      */
     default void onRecovered(final int resources, final long nameBytes) {
-        // Who takes any number need not know.
+        // Only handlers with a fixed capacity need the totals.
     }
 
     /**
-     * A resource, once all is read and verified: by handle, 0, 1, 2 …
+     * Called for each resource, in handle order.
      *
-     * @param resource borrowed: valid during this call
+     * @param resource a reused view, valid only during this call
      */
     void onResource(FenceState resource);
 }

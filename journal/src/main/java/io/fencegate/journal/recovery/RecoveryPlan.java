@@ -1,32 +1,28 @@
 package io.fencegate.journal.recovery;
 
 /**
- * What recovery found and what is to be done about it. Immutable.
+ * The result of recovery, and the work that it leaves for start-up. Immutable.
  *
- * @param checkpoint from which recovery began
- * @param end up to where the journal is good: the checkpoint that the next generation begins with, but for its number
- * @param records that were read behind the first checkpoint and are good
- * @param unjournaled fences that only the fence log knows at their height: they go into the new generation
- * @param torn what of the fence log's tail was dropped, for no answer told of it: in words, null if nothing was
- * @param cut what is cut at the end of the journal, null if nothing is
- * @param passed damage of the first checkpoint's last record, for which the next one vouches; null if it is whole
+ * @param checkpoint the checkpoint from which recovery started
+ * @param end the end of the valid journal, from which the next checkpoint is derived
+ * @param records the number of valid records read after {@code checkpoint}
+ * @param unjournaled the number of handles whose fence or reclaim only the fence log holds; the new generation journals
+ *     them
+ * @param torn a description of the fence log's unacknowledged tail that was dropped, or null
+ * @param cut the journal's damaged tail to truncate, or null
+ * @param passed damage to the checkpoint's last record that was skipped because the next record chains to it, or null
  */
 public record RecoveryPlan(
         Checkpoint checkpoint, Checkpoint end, long records, int unjournaled, String torn, Cut cut, Cut passed) {
-    /** What a new journal begins with. */
+    /** The plan for a new journal. */
     public static final RecoveryPlan NEW = new RecoveryPlan(Checkpoint.NONE, Checkpoint.NONE, 0, 0, null, null, null);
 
-    /** The generation to start: a number never used before. @return from 1 */
+    /** Returns the generation to start, whose number was never used before. */
     public long generationNext() {
         return end.generationLast() + 1;
     }
 
-    /**
-     * The same with a floor that an operator tells: it only rises.
-     *
-     * @param told least fence of every resource, from 0
-     * @return a plan that begins with the higher floor of both
-     */
+    /** Returns a copy with the operator's token floor, or with the recovered one if that is higher. */
     public RecoveryPlan raisedTo(final long told) {
         final Checkpoint raised = new Checkpoint(
                 end.generationLast(),
@@ -41,22 +37,22 @@ public record RecoveryPlan(
         return new RecoveryPlan(checkpoint, raised, records, unjournaled, torn, cut, passed);
     }
 
-    /** Least fence of every resource from now on. @return its token, 0 for none */
+    /** Returns the token floor, or 0 if there is none. */
     public long floor() {
         return end.floor();
     }
 
-    /** Position of the last good record. @return 0 if there is none */
+    /** Returns the position of the last valid record, or 0 if there is none. */
     public long position() {
         return end.position();
     }
 
-    /** The checkpoint of the start: all that was recovered, synced, before a new generation. @return it */
+    /** Returns the checkpoint to write before a new generation starts. It declares all recovered records synced. */
     Checkpoint begins() {
         return syncedEnd(generationNext());
     }
 
-    /** The checkpoint of a start that continues the last generation. */
+    /** Returns the checkpoint to write before the last generation continues. */
     Checkpoint resumes() {
         return syncedEnd(end.generation());
     }

@@ -5,12 +5,12 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Names and slots of all resources, outside the heap, in the order of their handles: about 150 bytes for a name of 24.
- *
+ * The off-heap storage of a {@link FenceLedger}: one slot per handle, the names, and a hash index from name to handle.
+ * A resource with a 24-byte name takes about 150 bytes.
  * <pre>
  *    0                              8
  *   +------------------------------+------------------------------+
- *  0|            token             |          lastToken           |  as the journal tells them: the fence,
+ *  0|            token             |          lastToken           |  from the journal: the fence,
  *   +------------------------------+------------------------------+  and the last accepted record
  * 16|         lastSequence         |         lastPosition         |
  *   +------------------------------+------------------------------+
@@ -20,16 +20,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +---------------+--------------+------------------------------+
  * 64|           clientId           |             seal             |
  *   +------------------------------+------------------------------+
- * 80|         loggedToken          |        loggedClientId        |  as the fence log tells them
+ * 80|         loggedToken          |        loggedClientId        |  from the fence log
  *   +------------------------------+------------------------------+
  * 96|          loggedSeal          |        reclaimedToken        |  negative while only the fence log has that reclaim
  *   +------------------------------+------------------------------+
- *
  *  name    length (1 byte) | bytes; length 0 for a vacant handle
- *  index   a handle + 1 in each place, open addressing, at most every second place taken; 0 = free
+ *  index   handle + 1 in each bucket, or 0 if free; linear probing, at most half full
  * </pre>
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 final class ResourceMemory implements AutoCloseable {
     static final int TOKEN = 0;
@@ -70,17 +69,17 @@ final class ResourceMemory implements AutoCloseable {
         return size;
     }
 
-    /** Bytes of all names together. */
+    /** Returns the total length of all names. */
     long nameBytes() {
         return nameBytes;
     }
 
-    /** Address of a slot: valid until the next resource is added. */
+    /** Returns the address of a slot, valid until the next handle is added. */
     long slot(final int handle) {
         return slots.address() + (long) handle * SLOT_LENGTH;
     }
 
-    /** Points at a resource's name: valid until the next name is assigned or removed. */
+    /** Points {@code view} at a handle's name, valid until a handle is next added, named or vacated. */
     void name(final int handle, final UnsafeBuffer view) {
         final long at = names.address() + UnsafeApi.getLong(slot(handle) + NAME_OFFSET);
         view.wrap(at + 1, UnsafeApi.getByte(at) & 0xFF);
@@ -117,7 +116,7 @@ final class ResourceMemory implements AutoCloseable {
         size++;
     }
 
-    /** Names a vacant handle. Returns that handle; or, if another one has this name, the other. */
+    /** Names a vacant handle and returns it. If another handle has this name, returns that one and changes nothing. */
     int assign(final int handle, final DirectBuffer bytes) {
         long place = placeOf(bytes);
         while (handleAt(place) >= 0) {
@@ -154,7 +153,7 @@ final class ResourceMemory implements AutoCloseable {
         UnsafeApi.putLong(slot(handle) + NAME_OFFSET, nameOffset);
     }
 
-    /** Takes out the rest of the handle's run of places too, and puts those back, so that no search ends early. */
+    /** Removes a handle from the index, and reinserts the rest of its probe sequence so that no lookup ends early. */
     private void unindex(final int handle) {
         long place = placeOf(handle);
         while (handleAt(place) != handle) {

@@ -1,10 +1,8 @@
 package io.fencegate.journal.recovery;
 
 /**
- * The running CRC of a token's records: CRC32C over the CRCs of their payloads, four bytes each, the lowest first,
- * starting from 0. What an {@code OPENED} tells, so it must be what clients compute.
- *
- * <p>Pure function; any thread.
+ * The running CRC of a token's writes: CRC-32C over their payload CRCs, each as four little-endian bytes, starting from
+ * 0. The gateway reports it in {@code OPENED}, so it must match what clients compute.
  */
 final class RunningCrc {
     private static final int POLYNOMIAL_REVERSED = 0x82F63B78;
@@ -33,7 +31,10 @@ final class RunningCrc {
         return crc;
     }
 
-    /** The running CRC after one more record. All four bytes are looked up at once: none waits for another. */
+    /**
+     * Returns the running CRC after one more write. The four table lookups are independent, so they can run in
+     * parallel.
+     */
     static int fold(final int runningCrc, final int payloadCrc) {
         final int bits = ~runningCrc ^ payloadCrc;
         return ~(FIRST_BYTE[bits & 0xFF]

@@ -1,21 +1,15 @@
 package io.fencegate.journal.recovery;
 
 /**
- * The order in which a generation begins, once recovery is done and before anything is answered: nothing is built on what
- * is not on disk, and the generation's number is never used again, wherever the start breaks off.
+ * The order of the start-up steps, which run after recovery and before any request is served. Each step depends only on
+ * synced data, and a generation's number is never reused, wherever start-up is interrupted.
  *
- * <p>Pure.
+ * <p>Deterministic and stateless.
  */
 public final class StartOrder {
     private StartOrder() {}
 
-    /**
-     * Begins the next generation.
-     *
-     * @param plan of recovery
-     * @param ledger that recovery filled
-     * @param steps that do it
-     */
+    /** Starts the next generation from the plan and the table that recovery produced. */
     public static void begin(final RecoveryPlan plan, final FenceLedger ledger, final StartSteps steps) {
         steps.syncRecovered(plan.end().generation());
         steps.replaceFenceLog(plan.begins(), ledger);
@@ -36,13 +30,7 @@ public final class StartOrder {
         steps.syncGeneration();
     }
 
-    /**
-     * Continues the last generation, whose torn tail has been removed. Adds no record.
-     *
-     * @param plan of recovery
-     * @param ledger that recovery filled
-     * @param steps that do it
-     */
+    /** Continues the last generation, whose torn tail has been removed. Adds no record. */
     public static void resume(final RecoveryPlan plan, final FenceLedger ledger, final StartSteps steps) {
         steps.syncRecovered(plan.end().generation());
         steps.replaceFenceLog(plan.resumes(), ledger);

@@ -1,59 +1,49 @@
 package io.fencegate.journal.recovery;
 
 /**
- * What a start does to the disk, step by step: a journal's directory, or a simulator's memory. A step that throws is the
- * last one. The thread that opens the journal.
+ * The file operations of start-up, on a journal's directory or the simulator's memory. They run on the thread that
+ * opens the journal, in the order of {@link StartOrder}. If a step throws, no later one runs.
  */
 public interface StartSteps {
     /**
-     * Brings to disk what recovery read: records may have been in the page cache only.
+     * Syncs the records that recovery read, which may exist only in the page cache.
      *
-     * @param generation that recovery ended in, 0 if there is none; older ones were on disk when it began
+     * @param generation the generation in which recovery ended, or 0; older ones were synced when it started
      */
     void syncRecovered(long generation);
 
     /**
-     * Puts a checkpoint and an empty fence log behind it in the old ones' place: either the old or the new ones are there,
-     * whole, whatever happens, and the new ones are on disk afterwards.
+     * Replaces the checkpoint and the fence log with a new checkpoint and an empty log. After a crash, either the old
+     * or the new files apply, complete. The new ones are synced when this returns.
      *
-     * @param checkpoint that tells all that was recovered, and the generation that begins
-     * @param ledger that holds its resources
+     * @param checkpoint covers everything recovered, and names the generation to be written
+     * @param ledger the checkpoint's resources
      */
     void replaceFenceLog(Checkpoint checkpoint, FenceLedger ledger);
 
     /**
-     * Makes the place of a generation. Nothing is there yet: its number was never used.
+     * Creates the segment to append to: the first of a new generation, or the next of a continued one.
      *
-     * @param generation that begins
-     * @param position behind which its first record stands
-     * @param crc of the record before that one
+     * @param position the position of the last recovered record
+     * @param crc that record's checksum
      */
     void makeGeneration(long generation, long position, int crc);
 
-    /**
-     * Appends the generation's first record.
-     *
-     * @param floor least fence of every resource, 0 for none
-     */
+    /** Appends the generation's first record, with the token floor or 0. */
     void appendGenerationStarted(long floor);
 
     /**
-     * Journals a fence.
+     * Journals a fence that only the fence log held.
      *
-     * @param resource whose fence only the fence log knew; borrowed
+     * @param resource a reused view, valid only during this call
      */
     void appendFence(FenceState resource);
 
-    /**
-     * Journals a reclaim that only the fence log held. Steps for a journal without reclaims need not implement it.
-     *
-     * @param handle that became vacant
-     * @param token of its fence
-     */
+    /** Journals a reclaim that only the fence log held. Steps for a journal without reclaims need not implement it. */
     default void appendReclaim(final int handle, final long token) {
         throw new UnsupportedOperationException("cannot journal a reclaimed fence: handle=" + handle);
     }
 
-    /** Brings the generation to disk: records, files and the names that lead to them. */
+    /** Syncs the generation's records, files and directories. */
     void syncGeneration();
 }

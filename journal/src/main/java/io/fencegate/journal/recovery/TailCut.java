@@ -1,13 +1,13 @@
 package io.fencegate.journal.recovery;
 
 /**
- * What a journal is without its tail, by the rules of recovery: for an operator who gives up what stands behind damage. No
- * fence is given up with it that the fence log knows.
+ * Computes a journal's state after an operator truncates it, by the rules of recovery. Every fence in the fence log is
+ * kept.
  *
- * <p>A cut may go back behind the last checkpoint: then the journal is read from where its history begins, and the
- * checkpoint gives only its fences.
+ * <p>If the truncation reaches back to the checkpoint's position or earlier, the records are replayed from the start of
+ * history, and the checkpoint contributes only its fences.
  *
- * <p>Pure; one thread.
+ * <p>Deterministic. Not thread-safe.
  */
 public final class TailCut {
     private final long position;
@@ -16,12 +16,12 @@ public final class TailCut {
     private final long generationHighest;
 
     /**
-     * Names a cut; reads nothing.
+     * Describes a truncation without reading anything.
      *
-     * @param position first one that is cut
-     * @param entries of the fence log, of which nothing is read yet
-     * @param history every resource as it was where the journal's history begins, of which nothing is read yet
-     * @param generationHighest of the journal, whatever it holds
+     * @param position the first position to remove
+     * @param entries the checkpoint and fence log, still unread
+     * @param history every resource's state at the start of history, still unread
+     * @param generationHighest the journal's highest generation, even if it has no valid record
      */
     public TailCut(
             final long position, final EntrySource entries, final EntrySource history, final long generationHighest) {
@@ -32,15 +32,15 @@ public final class TailCut {
     }
 
     /**
-     * Reads a journal up to the cut.
+     * Replays the journal up to the truncation point.
      *
-     * @param records of the journal, of which nothing is read yet; stands behind the last one that is kept afterwards
-     * @param journalId of the fence log
-     * @param kept empty; takes all that is kept
-     * @param logged empty; takes what the fence log tells, where the cut goes back behind its checkpoint
-     * @return the checkpoint that makes the cut: a newer generation takes over there
-     * @throws JournalCorruptException if damage stands before the cut, or in the fence log
-     * @throws IllegalArgumentException if history begins behind that position
+     * @param records the journal's records, still unread; on return it is positioned after the last record kept
+     * @param kept an empty table, which receives the state after the truncation
+     * @param logged an empty table, which receives the fence log's state if the truncation reaches back to its
+     *     checkpoint
+     * @return the checkpoint that commits the truncation, after which a new generation takes over
+     * @throws JournalCorruptException if the fence log or a record before the truncation point is damaged
+     * @throws IllegalArgumentException if the position is below 2 or precedes the retained history
      */
     public Checkpoint read(
             final RecordSource records, final long journalId, final FenceLedger kept, final FenceLedger logged) {
@@ -52,7 +52,7 @@ public final class TailCut {
                     + Math.max(2, begin.position() + 1));
         }
         final FenceLogReplay fenceLog = FenceLogReplay.read(entries, isBehind ? kept : logged);
-        // No cut brings back the fences that it has forgotten.
+        // A fence log that is older than the journal lacks fences, and truncation cannot restore them.
         fenceLog.checkGeneration(generationHighest);
         if (!isBehind) {
             FenceLogReplay.restore(history, kept);

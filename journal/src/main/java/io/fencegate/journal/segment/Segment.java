@@ -27,10 +27,10 @@ public final class Segment {
     /** Allows for a document's length word and padding, and for the zeros that end the queue. */
     private static final int OVERHEAD_LENGTH = 24;
 
-    /** What the longest record costs. */
+    /** The space that the longest record takes. */
     static final int DOCUMENT_LENGTH_MAX = JournalLimits.RECORD_LENGTH_MAX + OVERHEAD_LENGTH;
 
-    /** One byte in so many is kept for raised fences. */
+    /** The last 1/16 of a segment is reserved for fences. */
     private static final int FENCES_SHARE = 16;
 
     private static final int PAGE_LENGTH = 4096;
@@ -65,36 +65,34 @@ public final class Segment {
         writesEnd = isForFences ? 0 : length - length / FENCES_SHARE;
     }
 
-    /** Salt of the records' checksums. @return random */
+    /** Returns the random salt of the records' checksums. */
     public int salt() {
         return salt;
     }
 
-    /** Number of the segment within its generation. @return from 1 */
+    /** Returns the segment's number within its generation, from 1. */
     public int number() {
         return id.number();
     }
 
-    /** Bytes that are left for writes and refusals; negative where fences have used the part that is kept for them. */
+    /** Returns the bytes left for writes and refusals; negative once fences have used part of their reserve. */
     int roomForWrites() {
         return writesEnd - end.getPlain();
     }
 
-    /** Whether a record fits without what is kept for raised fences. */
+    /** Returns whether a record fits without using the reserve for fences. */
     boolean holdsWrite(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= writesEnd - end.getPlain();
     }
 
-    /** Whether a record fits at all. */
+    /** Returns whether a record fits, using the reserve for fences if necessary. */
     boolean holdsFence(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= length - end.getPlain();
     }
 
     /**
-     * Appends a copy of a record. Encoding it at {@link #recordOffset()} saves that copy.
-     *
-     * @param record that fits
-     * @return locator of the record
+     * Appends a copy of a record, which must fit, and returns its locator. Encoding at {@link #recordOffset()} saves
+     * the copy.
      */
     public long append(final PointerBytesStore record) {
         final int recordLength = (int) record.readRemaining();
@@ -107,11 +105,9 @@ public final class Segment {
     }
 
     /**
-     * Copies a record to {@link #recordOffset()} with no store that spans two pages. On a full btrfs disk each page fault
-     * write-protects all other pages, so such a store would fault on its two pages in turn for ever.
-     *
-     * @param record that fits, from offset 0
-     * @param recordLength in bytes
+     * Copies a record, which must fit, to {@link #recordOffset()} with no store that spans two pages. On a full btrfs
+     * disk each page fault write-protects all other pages, so such a store would fault on its two pages alternately
+     * forever.
      */
     public void putByPage(final UnsafeBuffer record, final int recordLength) {
         int copied = 0;
@@ -123,17 +119,12 @@ public final class Segment {
         }
     }
 
-    /** {@return where in {@link #mapped()} the next record is to be stored} */
+    /** {@return the offset in {@link #mapped()} at which to store the next record} */
     public int recordOffset() {
         return end.getPlain() + Integer.BYTES;
     }
 
-    /**
-     * Makes the record at {@link #recordOffset()} visible to readers.
-     *
-     * @param recordLength in bytes
-     * @return locator of the record
-     */
+    /** Makes the record at {@link #recordOffset()} visible to readers, and returns its locator. */
     public long commit(final int recordLength) {
         final int document = end.getPlain();
         mapped.putIntRelease(document, recordLength);
@@ -149,12 +140,12 @@ public final class Segment {
         }
     }
 
-    /** The whole segment. @return valid for the line's thread until it goes on in the next segment */
+    /** Returns the mapping of the whole segment. The event loop may use it until it moves to the next segment. */
     public UnsafeBuffer mapped() {
         return mapped;
     }
 
-    /** Offset behind the last record. @return in bytes; line's thread */
+    /** Returns the offset after the last record. Exact only on the event loop thread. */
     public int end() {
         return end.getPlain();
     }
@@ -167,7 +158,7 @@ public final class Segment {
         next = prepared;
     }
 
-    /** The line goes on in the next segment: nothing follows this position here. */
+    /** Marks the segment as finished at this position, when the event loop moves to the next one. */
     void leave(final long position) {
         positionLast = position;
     }
@@ -193,7 +184,7 @@ public final class Segment {
         return !isLeft() && pages.isRefused();
     }
 
-    /** Whether a record would touch only pages that are prepared. */
+    /** Returns whether a record would touch only prepared pages. */
     boolean hasPagesFor(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= pages.preparedEnd() - end.getPlain();
     }
@@ -212,8 +203,8 @@ public final class Segment {
     }
 
     /**
-     * Gives back the space that was not used, but for some behind the last record. Everything is on disk, and the line has
-     * left: so nobody touches pages that are mapped no more.
+     * Unmaps and closes the file, and releases its unused space except for {@code keptLength} bytes after the last
+     * record. The segment must be synced, and the event loop must no longer use its mapping.
      */
     synchronized void close(final long keptLength) throws IOException {
         pages.unmap();

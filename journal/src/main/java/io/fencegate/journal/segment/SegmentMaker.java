@@ -26,23 +26,23 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Makes the segments of one generation: files with all their space, a Chronicle queue on them, and the segment's header,
- * on disk before anybody appends. A segment's queue is never opened for appends again, so no stale lock is ever met and
- * nothing is ever appended behind a hole.
+ * Creates the segments of one generation. Each is a preallocated file with a Chronicle queue and a segment header,
+ * synced before the first append. A segment is never reopened for appends, so there are no stale locks and no appends
+ * after a hole.
  *
- * <p>Chronicle creates the queue and is then closed; {@link Segment} appends without it. The write position in the queue's
- * header stays at the first document, and tailers scan on from there.
+ * <p>Chronicle creates the queue and is then closed; {@link Segment} appends without it. The write position in the
+ * queue's header stays at the first document, and tailers scan forward from there.
  *
- * <p>One thread at a time, never the line's.
+ * <p>One thread at a time, and never the event loop.
  */
 public final class SegmentMaker {
     private static final String METADATA_FILE = "metadata.cq4t";
     private static final String PREPARED_FILE = JournalDirectory.QUEUE_FILE.replace(".cq4", ".precreated");
 
-    /** What Chronicle maps of a queue's metadata. */
+    /** The length of the metadata file that Chronicle maps. */
     private static final int METADATA_LENGTH = 128 << 10;
 
-    /** More records than a segment holds: its queue's index is complete before the first one. */
+    /** More than the records in a segment, so that the queue's index never needs another entry. */
     private static final int INDEX_SPACING = 1 << 24;
 
     private static final long QUEUE_TIME_MS =
@@ -54,13 +54,6 @@ public final class SegmentMaker {
     private final long journalId;
     private final long generation;
 
-    /**
-     * Makes nothing yet.
-     *
-     * @param directory of the journal
-     * @param journalId of the journal
-     * @param generation that the segments belong to
-     */
     public SegmentMaker(final JournalDirectory directory, final long journalId, final long generation) {
         this.directory = directory;
         this.journalId = journalId;
@@ -68,21 +61,19 @@ public final class SegmentMaker {
     }
 
     /**
-     * Makes a segment.
+     * Creates and syncs an empty segment.
      *
-     * @param number of the segment, never used before
-     * @param length in bytes
-     * @param isForFences whether nothing else may be appended to it
-     * @return the segment, on disk and without records
-     * @throws IOException if there is no space for it, or no more files may be opened: try again
+     * @param number a number that the generation has not used
+     * @param isForFences whether the whole segment is reserved for fences
+     * @throws IOException if disk space or file descriptors have run out; the call can be retried
      */
     Segment make(final int number, final int length, final boolean isForFences) throws IOException {
         try {
-            // An earlier attempt may have left something: where no file can be opened, no directory can be read either.
+            // An earlier attempt that ran out of file descriptors could not clean up after itself.
             directory.deleteSegment(generation, number);
             return make(new SegmentId(journalId, generation, number), length, isForFences);
         } catch (final RuntimeException e) {
-            // So Chronicle tells of files that it cannot open.
+            // Chronicle reports a file that it cannot open with an unchecked exception.
             throw new IOException("cannot create the segment: file=" + directory.segmentFile(generation, number), e);
         }
     }
@@ -129,7 +120,7 @@ public final class SegmentMaker {
                 .build();
     }
 
-    /** The queue makes its file, with the index, for the first document: later ones find everything in its place. */
+    /** Writing the first document also makes Chronicle create the queue's file and index. */
     private static void writeHeader(final ExcerptAppender appender, final SegmentId id, final int salt) {
         final UnsafeBuffer header =
                 new UnsafeBuffer(BufferUtil.allocateDirectAligned(JournalLimits.SEGMENT_HEADER_LENGTH, Long.BYTES));
@@ -139,14 +130,15 @@ public final class SegmentMaker {
         appender.writeBytes(bytes);
     }
 
-    /** Takes space behind the end of a segment's records. */
+    /** Allocates {@code keptLength} bytes after a segment's last record. */
     void keepBehind(final Segment segment, final long keptLength) throws IOException {
         FileSpace.extend(directory.segmentFile(generation, segment.number()), (long) segment.end() + keptLength);
     }
 
     /**
-     * What the next start takes besides a segment before it can give anything back, in bytes and at most: a file of the fence
-     * log, and a checkpoint that tells of the fences in that log as well, each in less than twice the space that it has there.
+     * Returns an upper bound on the bytes, besides a segment, that the next start needs before it can free any. That is
+     * a fence log file, and a checkpoint that also holds the logged fences, each in less than twice the space of its
+     * entry.
      */
     long startLength() throws IOException {
         try {

@@ -12,10 +12,12 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The memory mapping of a segment, and the background work that keeps page faults and TLB flushes away from the event loop.
- * A page that the file system has no space for is reported, because a store to it would end the process. Other errors of that
- * work cost only time. The mapping has a file descriptor of its own: the kernel reports a
- * failed write-back once per descriptor, and the segment's sync must see it.
+ * The memory mapping of a segment, and the background work that keeps page faults and TLB flushes away from the event
+ * loop. A page that the file system has no space for is reported, because a store to it would end the process. Other
+ * errors in this work only cost time.
+ *
+ * <p>The mapping has its own file descriptor, because the kernel reports a failed write-back once per descriptor, and
+ * the segment's sync must see it.
  */
 final class SegmentPages {
     private static final int STEP_LENGTH = 256 << 10;
@@ -29,7 +31,7 @@ final class SegmentPages {
     private static final int MADV_POPULATE_READ = 22;
     private static final int MADV_POPULATE_WRITE = 23;
 
-    /** What populating returns in place of a SIGBUS. A kernel that cannot populate returns EINVAL. */
+    /** The error that populating returns instead of raising SIGBUS. A kernel that cannot populate returns EINVAL. */
     private static final int EFAULT = 14;
 
     private final MappedByteBuffer mapping;
@@ -80,17 +82,17 @@ final class SegmentPages {
         return true;
     }
 
-    /** Whether the file system refused the pages that were last asked for. */
+    /** Returns whether the file system had no space for the pages last requested. */
     boolean isRefused() {
         return isRefused;
     }
 
-    /** The offset up to which pages are prepared. Any thread. */
+    /** Returns the offset up to which pages are prepared. Any thread. */
     int preparedEnd() {
         return prepared;
     }
 
-    /** Whether appends will soon reach pages that are not prepared. */
+    /** Returns whether appends will soon reach pages that are not prepared. */
     boolean isUrgent(final int end) {
         return prepared < length && prepared - end < aheadLength() / 2;
     }

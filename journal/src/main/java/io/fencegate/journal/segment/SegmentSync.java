@@ -5,10 +5,11 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Brings segments to disk by fdatasync of their files, for the queue's own sync is no barrier, and knows how far they are.
+ * Syncs segments and tracks the synced position. It calls {@code fdatasync} on their files, because Chronicle's own
+ * sync is not a barrier.
  *
- * <p>The line's thread tells positions and never waits here; every other thread may sync. They take turns, so that an error
- * that one of them is told of, which the kernel tells only once, is an error for all.
+ * <p>The event loop publishes positions and never blocks here. Any other thread may sync. Syncs are serialized, so that
+ * an error, which the kernel reports only once, fails all later syncs too.
  */
 final class SegmentSync {
     private final AtomicLong appendedPosition = new AtomicLong();
@@ -16,19 +17,19 @@ final class SegmentSync {
     private volatile Segment oldest;
     private boolean isBroken;
 
-    /** Starts with a segment behind a position that is on disk. */
+    /** Starts with the first segment, whose records follow {@code syncedPosition}. */
     SegmentSync(final Segment first, final long syncedPosition) {
         oldest = first;
         this.syncedPosition = syncedPosition;
         appendedPosition.set(syncedPosition);
     }
 
-    /** A record was appended. Line's thread. */
+    /** Publishes the position of an appended record. Event loop thread only. */
     void appended(final long position) {
         appendedPosition.setRelease(position);
     }
 
-    /** Brings every record appended so far to disk; returns the synced position. */
+    /** Syncs all records appended so far, and returns the synced position. */
     synchronized long sync() {
         final long position = appendedPosition.getAcquire();
         if (position > syncedPosition) {
@@ -44,15 +45,15 @@ final class SegmentSync {
     }
 
     /**
-     * The oldest segment, if the line has left it; null if not. For the thread that seals: nobody else changes which one is the
-     * oldest, so it looks without waiting for a sync under way.
+     * Returns the oldest segment if the event loop has finished it, or null. Only the sealing thread calls this and
+     * changes the oldest segment, so it need not wait for a sync in progress.
      */
     Segment left() {
         final Segment segment = oldest;
         return segment.isLeft() ? segment : null;
     }
 
-    /** Brings the segment that the line has {@link #left} to disk. */
+    /** Syncs the segment that {@link #left} returned, and makes its successor the oldest. */
     synchronized void seal(final Segment left) {
         sync(left);
         syncedPosition = Math.max(syncedPosition, left.positionLast());
@@ -71,7 +72,7 @@ final class SegmentSync {
         }
     }
 
-    /** Number of the oldest segment that may have records which are not on disk, or space that it does not use. Any thread. */
+    /** Returns the number of the oldest segment that is not sealed. Any thread. */
     int oldestNumber() {
         return oldest.number();
     }

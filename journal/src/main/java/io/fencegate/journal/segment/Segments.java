@@ -10,28 +10,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segments of the generation that is being written. The next one is prepared while the current one is written, so the
- * line goes on in it by taking a reference. Space is only ever taken here, and only above a floor.
+ * The segments of the generation being written. The next segment is allocated in the background, so the event loop
+ * switches to it by swapping a reference. Segments are allocated only here, and only above the disk reserve, except at
+ * start-up.
  *
- * <p>{@link #take}, {@link #hasRoom}, {@link #hasRoomForFence} and {@link #recordsMax} belong to the line's thread, {@link
- * #tend} to one other, {@link #seal} to a third; {@link #sync} and getters to any.
+ * <p>{@link #take}, {@link #hasRoom}, {@link #hasRoomForFence} and {@link #recordsMax} belong to the event loop thread,
+ * {@link #tend} to the segment agent, and {@link #seal} to the sealing agent. Any thread may call the getters, and any
+ * but the event loop may call {@link #sync}.
  */
 public final class Segments implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Segments.class);
 
-    /** Length of the segment that a start on a full disk makes do with, in bytes. */
+    /** The length of the small segment that start-up allocates on a full disk. */
     private static final int START_LENGTH = 1 << 20;
 
-    /** What a stop keeps for that segment, and whatever else a file system takes. */
+    /** The space that a shutdown reserves for that segment, including file system overhead. */
     private static final int START_RESERVE_LENGTH = 2 << 20;
 
-    /** While so many wait to be brought to disk, writers wait: a stop has to wait for them all. */
+    /** Writes wait while this many segments are unsealed, which bounds the time that a shutdown takes. */
     private static final int UNSEALED_MAX = 4;
 
-    /** Chronicle maps whole pages of the largest kind that it knows. */
+    /** Chronicle maps multiples of the largest page size that it supports. */
     private static final int PAGE_LENGTH = 64 << 10;
 
-    /** The prepared bytes that writes leave to fences while further pages are refused. */
+    /** The prepared bytes that are reserved for fences while the file system refuses further pages. */
     private static final int FENCE_PAGES_LENGTH = 32 << 10;
 
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
@@ -52,16 +54,14 @@ public final class Segments implements AutoCloseable {
     private long pagesTriedNs;
 
     /**
-     * Makes the first segment. On a full disk it is a small one for fences alone, out of the space below the floor: the
-     * gateway starts, opens and reads, and writes once there is space.
+     * Creates the first segment of a new generation. On a full disk it is a small one, for fences only, taken from the
+     * disk reserve. The gateway then serves opens and reads, and accepts writes once there is space.
      *
-     * @param maker of this generation's segments
-     * @param store that holds them
-     * @param length of a segment, in bytes
-     * @param freeFloorBytes space of the store that is left alone
-     * @param isSynced whether records are synced all the time
-     * @param positionLast of the generations before, on disk
-     * @throws UncheckedIOException if there is not even space for the small one
+     * @param length the size of a segment in bytes
+     * @param freeFloorBytes the disk reserve: bytes to leave free
+     * @param isSynced whether to expect continuous syncs
+     * @param positionLast the last position of the earlier generations, which must be synced
+     * @throws UncheckedIOException if there is no space even for the small segment
      */
     public Segments(
             final SegmentMaker maker,
@@ -74,16 +74,10 @@ public final class Segments implements AutoCloseable {
     }
 
     /**
-     * Makes the next segment of a generation.
+     * Like the other constructor, but starts at a given segment {@code number}. A number above 1 continues a
+     * generation.
      *
-     * @param maker of this generation's segments
-     * @param store that holds them
-     * @param length of a segment, in bytes
-     * @param freeFloorBytes the disk reserve
-     * @param isSynced whether records are synced all the time
-     * @param positionLast of the earlier segments, on disk
-     * @param number of the segment to make, from 1
-     * @throws UncheckedIOException if there is not even space for a small one
+     * @throws UncheckedIOException if there is no space even for a small segment
      */
     public Segments(
             final SegmentMaker maker,
@@ -125,10 +119,10 @@ public final class Segments implements AutoCloseable {
     }
 
     /**
-     * Makes room for a fence that a start has to journal, on a full disk as well. Before any other thread uses the segments.
+     * Makes room for a fence that start-up must journal, even on a full disk. Call it before other threads use the
+     * segments.
      *
-     * @param recordLength in bytes
-     * @throws UncheckedIOException if there is no space even below the floor
+     * @throws UncheckedIOException if there is no space even in the disk reserve
      */
     public void makeRoomForFence(final int recordLength) {
         if (!hasRoomForFence(recordLength)) {
@@ -147,13 +141,12 @@ public final class Segments implements AutoCloseable {
     }
 
     /**
-     * Gives the segment that the next record goes into, and goes on in the next one if it must.
+     * Returns the segment for the next record, and switches to the next segment if necessary.
      *
-     * @param recordLength in bytes
-     * @param isFence whether it may use what is kept for fences
-     * @param positionLast of the record before
-     * @return the segment
-     * @throws IllegalStateException if there is no room: the caller did not ask
+     * @param isFence whether the record may use the reserve for fences
+     * @param positionLast the position of the previous record
+     * @throws IllegalStateException if there is no room; callers check {@link #hasRoom} or {@link #hasRoomForFence}
+     *     first
      */
     public Segment take(final int recordLength, final boolean isFence, final long positionLast) {
         final Segment segment = current;
@@ -172,12 +165,7 @@ public final class Segments implements AutoCloseable {
         throw new IllegalStateException("journal is full: segment=" + segment.number() + " length=" + recordLength);
     }
 
-    /**
-     * Whether there is room for a record that is no fence.
-     *
-     * @param recordLength in bytes
-     * @return false if it must not be appended now
-     */
+    /** Returns whether a write or refusal record of this length can be appended now. */
     public boolean hasRoom(final int recordLength) {
         if (isExhausted) {
             return false;
@@ -190,15 +178,10 @@ public final class Segments implements AutoCloseable {
         return segment.holdsWrite(recordLength) || segment.next() != null;
     }
 
-    /**
-     * Whether there is room for a raised fence.
-     *
-     * @param recordLength in bytes
-     * @return false if it must not be appended now
-     */
+    /** Returns whether a fence record of this length can be appended now. */
     public boolean hasRoomForFence(final int recordLength) {
         if (isExhausted) {
-            // After a snapshot, even the space that is reserved for fences cannot be written.
+            // After a file system snapshot, even the space that is reserved for fences cannot be written.
             return false;
         }
         final Segment segment = current;
@@ -211,10 +194,10 @@ public final class Segments implements AutoCloseable {
     }
 
     /**
-     * How many records of any length may be appended before anybody must wait for the next segment: whoever reads more
-     * requests than this would refuse some for want of space that is there.
+     * Returns how many records of any length are sure to fit in the allocated segments. The event loop polls at most
+     * this many requests, so that it refuses none while the next segment is still being allocated.
      *
-     * @return count; no limit where the disk is full, for then refusals are true
+     * @return the count; {@link Integer#MAX_VALUE} if the disk is full, so that requests are polled and refused
      */
     public int recordsMax() {
         if (isFull()) {
@@ -227,10 +210,10 @@ public final class Segments implements AutoCloseable {
     }
 
     /**
-     * Prepares the next segment, touches pages ahead: a part of it at each call.
+     * Does one step of housekeeping: allocates the next segment, and prepares pages ahead of the event loop.
      *
-     * @param nowNs of a clock that only rises, in nanoseconds
-     * @return work done
+     * @param nowNs monotonic time
+     * @return the work count
      */
     public int tend(final long nowNs) {
         checkExhausted(nowNs);
@@ -257,10 +240,10 @@ public final class Segments implements AutoCloseable {
     }
 
     /**
-     * Brings the oldest segment that the line has left to disk, and closes it. That may take long.
+     * Syncs and closes the oldest segment that the event loop has finished. This can be slow.
      *
-     * @return segments that were sealed, 0 or 1
-     * @throws UncheckedIOException if it could not be synced: stop the process
+     * @return the number of segments sealed, 0 or 1
+     * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public int seal() {
         final Segment left = sync.left();
@@ -356,32 +339,27 @@ public final class Segments implements AutoCloseable {
         }
     }
 
-    /**
-     * A record was appended. Line's thread.
-     *
-     * @param position of the record
-     */
+    /** Publishes the position of an appended record. Event loop thread only. */
     public void appended(final long position) {
         sync.appended(position);
     }
 
     /**
-     * Brings every record appended so far to disk. Not the line's thread. A failed sync is final: what it left on disk is
-     * unknown.
+     * Syncs all records appended so far. A failed sync must not be retried, because the state on disk is unknown.
      *
      * @return the synced position
-     * @throws UncheckedIOException if the sync failed: stop the process
+     * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public long sync() {
         return sync.sync();
     }
 
-    /** Position of the last record. @return from 0; any thread */
+    /** Returns the position of the last record, or 0. */
     public long appendedPosition() {
         return sync.appendedPosition();
     }
 
-    /** Highest position known to be on disk. @return from 0; any thread */
+    /** Returns the highest position known to be on disk, or 0. */
     public long syncedPosition() {
         return sync.syncedPosition();
     }
@@ -391,53 +369,51 @@ public final class Segments implements AutoCloseable {
         return new FileSystemKind(store.type()).isCopyOnWrite();
     }
 
-    /** The segment that is being written. @return the line's thread appends to it */
+    /** Returns the segment that the event loop appends to. */
     public Segment current() {
         return current;
     }
 
-    /**
-     * Estimates the records after one of this generation, as if every earlier segment were full. Any thread.
-     *
-     * @param locator of that record
-     * @return in bytes
-     */
+    /** Estimates the bytes after a record of this generation, assuming that all earlier segments are full. */
     public long lengthAfter(final long locator) {
         final Segment segment = current;
         final long segments = segment.number() - SegmentLocator.segment(locator);
         return Math.max(0, segments * length + segment.end() - SegmentLocator.offset(locator));
     }
 
-    /** What writes may still take in the segments that are there. @return in bytes; any thread */
+    /** Returns the bytes still available for writes in the allocated segments. */
     public long reserveLength() {
         final Segment segment = current;
         final Segment next = segment.next();
         return Math.max(0, segment.roomForWrites()) + (next == null ? 0L : Math.max(0, next.roomForWrites()));
     }
 
-    /** Whether the next segment is not there yet, and a good part of the current one is used up. @return any thread */
+    /**
+     * Returns whether less than three quarters of a segment's length is left for writes, so that the next one is needed
+     * soon.
+     */
     public boolean isNextUrgent() {
         return reserveLength() < length / 4 * 3;
     }
 
-    /** Whether the line has left a segment that is not sealed. @return any thread */
+    /** Returns whether a finished segment is waiting for {@link #seal}. */
     public boolean isSealDue() {
         return current.number() > sync.oldestNumber();
     }
 
-    /** Whether writers will soon wait because too many segments are not sealed yet. @return any thread */
+    /** Returns whether writes will soon stall because too many segments are unsealed. */
     public boolean isSealUrgent() {
         return current.number() - sync.oldestNumber() > UNSEALED_MAX / 2;
     }
 
-    /** Whether there is no space for a next segment, or for the pages of one. @return true until there is */
+    /** Returns whether the disk has no space for the next segment, or for a segment's pages. */
     public boolean isFull() {
         return isFull || arePagesRefused || isExhausted;
     }
 
     /**
-     * Seals every segment and removes the one that was only prepared. Space for the next start stays behind the last record:
-     * on a full disk it would find none. After all threads have stopped that use them.
+     * Seals all segments and removes the preallocated one. Space for the next start stays allocated after the last
+     * record, in case the disk is full by then. Call it after all threads that use the segments have stopped.
      */
     @Override
     public void close() {
