@@ -38,7 +38,7 @@ public final class Background {
     /**
      * Registers the calling thread as a background thread.
      *
-     * @param restUs the pause after each 100 µs of work, in microseconds; it lasts longer if no core is free afterwards
+     * @param restUs the pause after each 100 µs of work, in microseconds; longer if no core is free afterwards
      * @param isHurried returns true while the event loop will soon need this thread's work, which suspends the pauses
      */
     public static void enter(final long restUs, final BooleanSupplier isHurried) {
