@@ -34,7 +34,8 @@ public final class Journal implements AutoCloseable {
     private final JournalDirectory directory;
     private final WriterLock lock;
     private final WriterOrigin origin;
-    private final JournalParts parts;
+    private final Segments segments;
+    private final FenceLog fenceLog;
     private final long journalId;
     private final RecoveryPlan recovered;
     private final long recoveryNs;
@@ -45,19 +46,25 @@ public final class Journal implements AutoCloseable {
             final JournalDirectory directory,
             final WriterLock lock,
             final WriterOrigin origin,
-            final JournalParts parts,
+            final Segments segments,
+            final FenceLog fenceLog,
             final JournalStart start,
             final long generation) {
         this.directory = directory;
         this.lock = lock;
         this.origin = origin;
-        this.parts = parts;
+        this.segments = segments;
+        this.fenceLog = fenceLog;
         journalId = start.journalId();
         recovered = start.plan();
         recoveryNs = start.elapsedNs();
         appender = new JournalAppender(
-                parts, generation, recovered.position(), recovered.end().crc());
-        reader = new RecordReader(generation, parts.segments());
+                segments,
+                fenceLog,
+                generation,
+                recovered.position(),
+                recovered.end().crc());
+        reader = new RecordReader(generation, segments);
     }
 
     /**
@@ -230,7 +237,7 @@ public final class Journal implements AutoCloseable {
                     config.isSynced(),
                     position,
                     firstSegment);
-            journal = new Journal(directory, lock, origin, new JournalParts(segments, fenceLog), start, generation);
+            journal = new Journal(directory, lock, origin, segments, fenceLog, start, generation);
             journal.appender.timestampNs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         }
 
@@ -289,7 +296,7 @@ public final class Journal implements AutoCloseable {
 
     /** {@return the fence log, which the event loop appends to and a sync agent syncs} */
     public FenceLog fenceLog() {
-        return parts.fenceLog();
+        return fenceLog;
     }
 
     /** {@return the journal's random identifier} */
@@ -328,12 +335,12 @@ public final class Journal implements AutoCloseable {
 
     /** {@return the position of the last record, from 1} */
     public long position() {
-        return parts.segments().appendedPosition();
+        return segments.appendedPosition();
     }
 
     /** {@return the number of the current segment, from 1 in each generation} */
     public int segment() {
-        return parts.segments().current().number();
+        return segments.current().number();
     }
 
     /**
@@ -343,33 +350,33 @@ public final class Journal implements AutoCloseable {
      * @return the length in bytes
      */
     public long lengthAfter(final Checkpoint checkpoint) {
-        return parts.segments()
-                .lengthAfter(checkpoint.generation() == generation() ? checkpoint.locator() : SegmentLocator.of(1, 0));
+        return segments.lengthAfter(
+                checkpoint.generation() == generation() ? checkpoint.locator() : SegmentLocator.of(1, 0));
     }
 
     /** {@return the bytes still available for writes in the allocated segments} */
     public long reserveLength() {
-        return parts.segments().reserveLength();
+        return segments.reserveLength();
     }
 
     /** {@return whether the event loop will soon need a next segment that is not allocated yet} */
     public boolean isSegmentUrgent() {
-        return parts.segments().isNextUrgent();
+        return segments.isNextUrgent();
     }
 
     /** {@return whether a full segment is waiting for {@link #seal()}} */
     public boolean isSealDue() {
-        return parts.segments().isSealDue();
+        return segments.isSealDue();
     }
 
     /** {@return whether writes will soon stall because too many segments are waiting for {@link #seal()}} */
     public boolean isSealUrgent() {
-        return parts.segments().isSealUrgent();
+        return segments.isSealUrgent();
     }
 
     /** {@return whether the disk is full, so that writes are refused once the allocated space is used} */
     public boolean isDiskFull() {
-        return parts.segments().isFull();
+        return segments.isFull();
     }
 
     /** {@return the time that recovery took to read and verify the journal, in nanoseconds} */
@@ -379,7 +386,7 @@ public final class Journal implements AutoCloseable {
 
     /** {@return the highest position known to be on disk, or 0} */
     public long syncedPosition() {
-        return parts.segments().syncedPosition();
+        return segments.syncedPosition();
     }
 
     /**
@@ -389,10 +396,10 @@ public final class Journal implements AutoCloseable {
      * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public long sync() {
-        final long before = parts.segments().syncedPosition();
-        final long position = parts.segments().sync();
+        final long before = segments.syncedPosition();
+        final long position = segments.sync();
         if (position > before) {
-            parts.fenceLog().positionSynced(position);
+            fenceLog.positionSynced(position);
         }
         return position;
     }
@@ -407,7 +414,7 @@ public final class Journal implements AutoCloseable {
      */
     public int tend(final long nowNs) {
         lock.tend(nowNs);
-        return parts.segments().tend(nowNs) + parts.fenceLog().keepReserve(nowNs) + origin.tend(nowNs, position());
+        return segments.tend(nowNs) + fenceLog.keepReserve(nowNs) + origin.tend(nowNs, position());
     }
 
     /**
@@ -418,9 +425,9 @@ public final class Journal implements AutoCloseable {
      * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public int seal() {
-        final int sealed = parts.segments().seal();
+        final int sealed = segments.seal();
         if (sealed > 0) {
-            parts.fenceLog().positionSynced(parts.segments().syncedPosition());
+            fenceLog.positionSynced(segments.syncedPosition());
         }
         return sealed;
     }
@@ -430,7 +437,7 @@ public final class Journal implements AutoCloseable {
     public void close() {
         // Closing the segments reserves space for the next start, which may be all that is free. Steps that need space
         // therefore come first.
-        CloseHelper.closeAll(this::sync, this::renewOrigin, parts.segments(), parts.fenceLog(), lock);
+        CloseHelper.closeAll(this::sync, this::renewOrigin, segments, fenceLog, lock);
     }
 
     /** Checks the lock first: if the directory was replaced by a copy, that copy must not be marked original. */

@@ -39,9 +39,14 @@ public final class JournalAppender {
     private long prefetchedPosition;
     private boolean broken;
 
-    JournalAppender(final JournalParts parts, final long generation, final long position, final int crc) {
-        segments = parts.segments();
-        fenceLog = parts.fenceLog();
+    JournalAppender(
+            final Segments segments,
+            final FenceLog fenceLog,
+            final long generation,
+            final long position,
+            final int crc) {
+        this.segments = segments;
+        this.fenceLog = fenceLog;
         isCopyOnWrite = segments.isCopyOnWrite();
         this.generation = generation;
         this.position = position;

@@ -41,6 +41,6 @@ public final class RecordReader {
         adapter.salt(current.salt());
         adapter.decode(current.mapped(), (int) begin, available, record);
         record.found(generation, locator);
-        return RecordCheck.defectOf(record, position, locator) == null;
+        return StoredRecords.defectOf(record, position, locator) == null;
     }
 }

@@ -11,12 +11,12 @@ import io.fencegate.journal.recovery.RecordView;
  * <p>Not thread-safe. Allocates only on the first read of a segment, whose file it keeps open.
  */
 public final class StoredRecords implements AutoCloseable {
+    private final JournalDirectory directory;
     private final SegmentReads segments;
-    private final RecordCheck check;
 
     StoredRecords(final JournalDirectory directory, final long journalId) {
+        this.directory = directory;
         segments = new SegmentReads(directory, journalId);
-        check = new RecordCheck(directory);
     }
 
     /**
@@ -33,8 +33,24 @@ public final class StoredRecords implements AutoCloseable {
         if (!segments.read(generation, locator, record)) {
             return false;
         }
-        check.verify(record, generation, position, locator);
+        final String defect = defectOf(record, position, locator);
+        if (defect != null) {
+            throw new JournalCorruptException(directory.generation(generation).toString(), position, defect);
+        }
         return true;
+    }
+
+    /** Describes why a record is damaged or is not the expected one, or returns null if it is valid. */
+    static String defectOf(final RecordView record, final long position, final long locator) {
+        if (record.kind() == RecordView.Kind.DEFECT) {
+            return record.defect();
+        }
+        if (record.crc() != record.crcComputed()) {
+            return "checksum mismatch";
+        }
+        return record.position() == position && record.locator() == locator
+                ? null
+                : "a different record is stored at this location: position=" + record.position();
     }
 
     /** Closes the files that retention has removed, which frees their disk space. Call it periodically. */

@@ -197,8 +197,7 @@ class EmptySegmentTest {
             previousCrc = reader.mark().crc();
         }
         try (Segments segments = segments(1, number, position - 1)) {
-            final JournalAppender appender =
-                    new JournalAppender(new JournalParts(segments, fenceLog), 1, position - 1, previousCrc);
+            final JournalAppender appender = new JournalAppender(segments, fenceLog, 1, position - 1, previousCrc);
             appender.timestampNs(TimeUnit.SECONDS.toNanos(position));
             appender.appendAccepted(0, 7, position - 2, 0, new UnsafeBuffer(new byte[0]), 0, 0);
         }

@@ -87,7 +87,7 @@ final class CheckpointFile implements AutoCloseable {
         }
         final CheckpointDecoder begins = new CheckpointDecoder()
                 .wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
-        JournalFormat.check(window.file(), begins.format(), header.version());
+        FenceLogDescriptor.checkFormat(window.file(), begins.format(), header.version());
         journalId = begins.journalId();
         checkpoint = new Checkpoint(
                 begins.generationLast(),

@@ -1,6 +1,8 @@
 package io.fencegate.journal.fencelog;
 
 import io.fencegate.codecs.JournalLimits;
+import io.fencegate.codecs.journal.MessageHeaderDecoder;
+import io.fencegate.journal.recovery.JournalForeignException;
 import java.nio.charset.StandardCharsets;
 import org.agrona.checksum.Crc32c;
 
@@ -42,5 +44,19 @@ final class FenceLogDescriptor {
     static int checksum(final long address, final int offset, final int length) {
         return Crc32c.INSTANCE.compute(
                 address, offset + JournalLimits.CHECKED_OFFSET, length - JournalLimits.CHECKED_OFFSET);
+    }
+
+    /** Throws unless a file's format and schema version are ones that this release reads. */
+    static void checkFormat(final String file, final int format, final int schemaVersion) {
+        if (format > JournalLimits.FORMAT_VERSION || schemaVersion > MessageHeaderDecoder.SCHEMA_VERSION) {
+            throw new JournalForeignException(
+                    file,
+                    "it was written by a newer version: format=" + format + " known=" + JournalLimits.FORMAT_VERSION);
+        }
+        if (format < JournalLimits.FORMAT_VERSION) {
+            throw new JournalForeignException(
+                    file,
+                    "it was written by an older version: format=" + format + " known=" + JournalLimits.FORMAT_VERSION);
+        }
     }
 }

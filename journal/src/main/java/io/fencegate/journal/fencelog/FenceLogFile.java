@@ -72,7 +72,7 @@ final class FenceLogFile implements AutoCloseable {
         }
         final FenceLogHeaderDecoder logHeader = new FenceLogHeaderDecoder()
                 .wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
-        JournalFormat.check(file(), logHeader.format(), header.version());
+        FenceLogDescriptor.checkFormat(file(), logHeader.format(), header.version());
         journalId = logHeader.journalId();
     }
 
