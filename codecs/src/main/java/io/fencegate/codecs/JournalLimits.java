@@ -75,9 +75,9 @@ public final class JournalLimits {
     public static final int ENTRY_ALIGNMENT = 8;
 
     static {
-        check(RecordHeadDecoder.ENCODED_LENGTH % Long.BYTES == 0, "fields behind the record's head are aligned");
-        check(EntryHeadDecoder.ENCODED_LENGTH % Long.BYTES == 0, "fields behind the entry's head are aligned");
-        check(ENTRY_LENGTH_MAX <= RESOURCE_LENGTH_MAX, "what holds a resource holds every entry");
+        check(RecordHeadDecoder.ENCODED_LENGTH % Long.BYTES == 0, "fields after the record's head are aligned");
+        check(EntryHeadDecoder.ENCODED_LENGTH % Long.BYTES == 0, "fields after the entry's head are aligned");
+        check(ENTRY_LENGTH_MAX <= RESOURCE_LENGTH_MAX, "a buffer for a checkpoint's resource fits every entry");
         check(HEADER_LENGTH % Long.BYTES == 0, "blocks are aligned");
         check(
                 HEADER_LENGTH + WriteAcceptedEncoder.payloadCrcEncodingOffset() == WireLimits.CACHE_LINE_LENGTH,

@@ -174,7 +174,10 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
             check(verdict != LeaseVerdict.QUEUED, "waiter stored as a response", command.requestId());
             final Name name = nameOf(client, command.nameBuffer(), command.nameOffset(), command.nameLength());
             final Request request = remember(client, kind, command, name);
-            request.answer(verdict).of(holder, token).until(ttlMs, deadlineMs).lostBy(end);
+            request.answer(verdict)
+                    .withLease(holder, token)
+                    .until(ttlMs, deadlineMs)
+                    .lostBy(end);
             cache.restore(request);
         }
 

@@ -88,7 +88,7 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     }
 
     /** Sets the holder and token that the response reports. */
-    Request of(final long holder, final long token) {
+    Request withLease(final long holder, final long token) {
         answerHolder = holder;
         answerToken = token;
         return this;

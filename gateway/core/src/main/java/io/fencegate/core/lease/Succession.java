@@ -107,7 +107,7 @@ final class Succession {
             conclude(request, LeaseVerdict.TOKENS_EXHAUSTED, lease, logTimeMs);
             return;
         }
-        request.answer(LeaseVerdict.REVOKED).of(lease.holder().id(), token);
+        request.answer(LeaseVerdict.REVOKED).withLease(lease.holder().id(), token);
         cache.answered(request);
         say(request, logTimeMs);
         end(lease, LeaseEnd.REVOKED, logTimeMs);
@@ -192,7 +192,7 @@ final class Succession {
     void conclude(final Request request, final LeaseVerdict verdict, final Lease lease, final long logTimeMs) {
         request.answer(verdict);
         if (lease != null) {
-            request.of(lease.holder().id(), lease.token()).until(lease.ttlMs(), lease.deadlineMs());
+            request.withLease(lease.holder().id(), lease.token()).until(lease.ttlMs(), lease.deadlineMs());
         }
         cache.answered(request);
         say(request, logTimeMs);
@@ -202,7 +202,7 @@ final class Succession {
     void concludeLost(final Request request, final Lease lease, final long logTimeMs) {
         request.answer(LeaseVerdict.LEASE_LOST).lostBy(request.client().ended().of(request.token()));
         if (lease != null) {
-            request.of(lease.holder().id(), lease.token());
+            request.withLease(lease.holder().id(), lease.token());
         }
         cache.answered(request);
         say(request, logTimeMs);
