@@ -53,7 +53,9 @@ final class TimeSourceCheck {
                 .toList();
     }
 
-    /** After a tally character come remote, refid, stratum, type, when, poll, reach, delay, offset in ms, and jitter. */
+    /**
+     * After a tally character come remote, refid, stratum, type, when, poll, reach, delay, offset in ms, and jitter.
+     */
     private static List<Source> ofNtpd(final String report) {
         return report.lines()
                 .filter(line -> !line.isBlank())

@@ -1,9 +1,9 @@
 package io.fencegate.codecs.idle;
 
 /**
- * Lets a polling thread sleep until another one has work for it. The consumer calls {@link #arm()}, polls once more, and then
- * calls {@link #await}. A producer publishes its work and then calls {@link #wake()}. In this order either the last poll
- * finds the work or the producer finds the signal armed.
+ * Lets a polling thread sleep until another one has work for it. The consumer calls {@link #arm()}, polls once more,
+ * and then calls {@link #await}. A producer publishes its work and then calls {@link #wake()}. In this order either the
+ * last poll finds the work or the producer finds the signal armed.
  *
  * <p>Any thread may wake; the other methods belong to the consumer. None allocates.
  */

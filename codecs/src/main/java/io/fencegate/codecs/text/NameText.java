@@ -12,8 +12,8 @@ public final class NameText {
     private NameText() {}
 
     /**
-     * Describes the risk of a name that is not in Unicode normalization form C (NFC): it is valid, but looks like its NFC
-     * form, which is a different resource.
+     * Describes the risk of a name that is not in Unicode normalization form C (NFC): it is valid, but looks like its
+     * NFC form, which is a different resource.
      *
      * @param name the name
      * @return the text of a warning, or empty if the name is in NFC
@@ -28,8 +28,8 @@ public final class NameText {
     }
 
     /**
-     * Formats a name for people, so that it differs visibly from its NFC form. Each run of non-ASCII characters that NFC
-     * would change is written as Java and JSON escapes: a backslash, {@code u} and four hexadecimal digits per
+     * Formats a name for people, so that it differs visibly from its NFC form. Each run of non-ASCII characters that
+     * NFC would change is written as Java and JSON escapes: a backslash, {@code u} and four hexadecimal digits per
      * {@code char}. The result is for display only, and does not name the same resource.
      *
      * @param text a name, or a message that contains names; may be null

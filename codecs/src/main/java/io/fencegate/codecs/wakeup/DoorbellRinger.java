@@ -10,8 +10,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Wakes the owner of a {@link Doorbell} from another process. It never blocks and never throws: without a connection it does
- * nothing, and the owner finds its work after a timeout.
+ * Wakes the owner of a {@link Doorbell} from another process. It never blocks and never throws: without a connection it
+ * does nothing, and the owner finds its work after a timeout.
  *
  * <p>One thread at a time; only connecting allocates.
  */

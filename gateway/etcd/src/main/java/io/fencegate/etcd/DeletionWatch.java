@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reports that a key has been deleted. jetcd ends a watch whose revision was compacted, and can skip events when it resumes
- * one. So after any error this reads the key, and starts a new watch from that revision.
+ * Reports that a key has been deleted. jetcd ends a watch whose revision was compacted, and can skip events when it
+ * resumes one. So after any error this reads the key, and starts a new watch from that revision.
  *
  * <p>Thread-safe. jetcd calls its listeners under a lock of its own, so they must not take this object's.
  */

@@ -25,9 +25,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One attempt to hold one lock: a leased key below the lock's prefix. The key with the lowest creation revision holds the
- * lock, and each waiter watches the key before its own. etcd's lock service works the same way, but cannot try without
- * waiting.
+ * One attempt to hold one lock: a leased key below the lock's prefix. The key with the lowest creation revision holds
+ * the lock, and each waiter watches the key before its own. etcd's lock service works the same way, but cannot try
+ * without waiting.
  *
  * <p>All but {@link #isHeld()} and {@link #grant()} runs on one thread.
  */

@@ -21,7 +21,6 @@ import java.util.Optional;
 
 /**
  * Locks in etcd, whose token is the revision that created the holder's key.
- *
  * <pre>{@code
  * try (var gate = FencegateConnection.connect("fencegate://?gateway=gw", new EtcdLocks(etcd, "/fencegate"));
  *         var held = gate.lock("orders").acquire()) {
@@ -29,8 +28,8 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>A lock excludes {@code etcdctl lock ROOT/locks/NAME}. Each has an etcd lease, whose TTL is the lock's, rounded up to
- * seconds and to the server's minimum. A call to etcd fails after 10 s.
+ * <p>A lock excludes {@code etcdctl lock ROOT/locks/NAME}. Each has an etcd lease, whose TTL is the lock's, rounded up
+ * to seconds and to the server's minimum. A call to etcd fails after 10 s.
  *
  * <p>Thread-safe.
  */

@@ -17,8 +17,8 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * One attempt to hold one lock: an ephemeral node in the queue of Curator's {@code InterProcessMutex}. That class itself is
- * not used, because it leaves a watcher behind whenever it stops waiting.
+ * One attempt to hold one lock: an ephemeral node in the queue of Curator's {@code InterProcessMutex}. That class
+ * itself is not used, because it leaves a watcher behind whenever it stops waiting.
  *
  * <p>All but {@link #isHeld()} and {@link #grant()} runs on one thread.
  */

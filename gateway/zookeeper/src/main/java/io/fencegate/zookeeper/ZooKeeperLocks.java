@@ -16,7 +16,6 @@ import org.apache.zookeeper.KeeperException;
 
 /**
  * Locks in ZooKeeper, whose token is the zxid that created the holder's lock node.
- *
  * <pre>{@code
  * try (var gate = FencegateConnection.connect("fencegate://?gateway=gw", new ZooKeeperLocks(curator, "/fencegate"));
  *         var held = gate.lock("orders").acquire()) {
@@ -24,8 +23,8 @@ import org.apache.zookeeper.KeeperException;
  * }
  * }</pre>
  *
- * <p>A lock excludes Curator's {@code InterProcessMutex} on {@code ROOT/locks/NAME}. It outlives a silent holder by the session
- * timeout, so the lock's TTL is ignored. It counts as lost as soon as the connection to ZooKeeper is.
+ * <p>A lock excludes Curator's {@code InterProcessMutex} on {@code ROOT/locks/NAME}. It outlives a silent holder by the
+ * session timeout, so the lock's TTL is ignored. It counts as lost as soon as the connection to ZooKeeper is.
  *
  * <p>Thread-safe.
  */

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The logical CPUs that this process can use: those of its affinity mask, and the isolated ones of its cpuset, which the
- * kernel leaves out of the default mask.
+ * The logical CPUs that this process can use: those of its affinity mask, and the isolated ones of its cpuset, which
+ * the kernel leaves out of the default mask.
  *
  * @param usable in rising order
  * @param online all CPUs of the host

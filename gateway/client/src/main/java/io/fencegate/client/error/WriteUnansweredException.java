@@ -5,9 +5,9 @@ import io.fencegate.core.grant.Token;
 /**
  * Thrown when a write was sent but got no response in time, so it may have been accepted.
  *
- * <p>A {@code HeldLock} keeps retrying the write while the lock is held, so do not repeat it; its {@code read} waits for
- * the outcome. With a {@code FencedWriter}, reopen the writer: the write was accepted if the gateway's last sequence is at
- * least {@link #sequence()}, and otherwise never will be.
+ * <p>A {@code HeldLock} keeps retrying the write while the lock is held, so do not repeat it; its {@code read} waits
+ * for the outcome. With a {@code FencedWriter}, reopen the writer: the write was accepted if the gateway's last
+ * sequence is at least {@link #sequence()}, and otherwise never will be.
  */
 public final class WriteUnansweredException extends NotReachableException {
     private static final long serialVersionUID = 1L;

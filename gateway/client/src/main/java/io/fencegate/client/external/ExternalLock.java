@@ -14,7 +14,9 @@ public interface ExternalLock extends AutoCloseable {
      */
     boolean isHeld();
 
-    /** Releases the lock, on the thread that acquired it. If the service cannot be reached, the lock is left to expire. */
+    /**
+     * Releases the lock, on the thread that acquired it. If the service cannot be reached, the lock is left to expire.
+     */
     @Override
     void close();
 }

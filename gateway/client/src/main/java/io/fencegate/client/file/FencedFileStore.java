@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Files in an ordinary or shared directory, protected by fencing tokens. It needs no server, and takes any rising token.
- *
+ * Files in an ordinary or shared directory, protected by fencing tokens. It needs no server, and takes any rising
+ * token.
  * <pre>{@code
  * try (HeldLock held = gate.lock("report").acquire();
  *         FencedFile file = new FencedFileStore(directory).open("report", held.token())) {
@@ -17,13 +17,13 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>Once {@link #open} has returned, nothing that a holder of a lower token does changes what any reader sees. The file
- * system must rename atomically, and show each change of a directory to all hosts at once.
+ * <p>Once {@link #open} has returned, nothing that a holder of a lower token does changes what any reader sees. The
+ * file system must rename atomically, and show each change of a directory to all hosts at once.
  *
- * <p>An empty directory is a new store, unless it is known to lack its volume: {@code /etc/fstab} lists an unmounted volume
- * there, or this user has opened a store there while it was a mount point. That is recorded in {@code
- * ~/.local/state/fencegate-mount-points}. To be safe on every host, keep the store in a directory below the mount point, or
- * use {@link #existing}.
+ * <p>An empty directory is a new store, unless it is known to lack its volume: {@code /etc/fstab} lists an unmounted
+ * volume there, or this user has opened a store there while it was a mount point. That is recorded in
+ * {@code ~/.local/state/fencegate-mount-points}. To be safe on every host, keep the store in a directory below the
+ * mount point, or use {@link #existing}.
  *
  * <p>Thread-safe.
  */
@@ -103,7 +103,8 @@ public final class FencedFileStore {
     }
 
     /**
-     * Lists the versions that a resource {@linkplain FencedFile#keepVersions keeps}, without a lock. It changes nothing.
+     * Lists the versions that a resource {@linkplain FencedFile#keepVersions keeps}, without a lock. It changes
+     * nothing.
      *
      * @param resource the resource name
      * @return the versions, oldest first; empty if none was ever published

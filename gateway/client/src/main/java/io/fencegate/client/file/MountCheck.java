@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Distinguishes a new store from one whose volume is not mounted. Both are a directory without resources, so the evidence has to
- * come from outside it. Without a table of mounts, as on systems other than Linux, there is none.
+ * Distinguishes a new store from one whose volume is not mounted. Both are a directory without resources, so the
+ * evidence has to come from outside it. Without a table of mounts, as on systems other than Linux, there is none.
  *
  * <p>Thread-safe.
  */

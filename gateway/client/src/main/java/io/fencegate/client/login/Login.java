@@ -66,8 +66,8 @@ public final class Login {
     }
 
     /**
-     * Refuses servers that do not prove that they hold this principal's verifier. By default a wrong signature is refused
-     * and a missing one accepted, because older servers and servers without credentials send none.
+     * Refuses servers that do not prove that they hold this principal's verifier. By default a wrong signature is
+     * refused and a missing one accepted, because older servers and servers without credentials send none.
      *
      * @return a copy that reports such a server as {@code WRONG_CREDENTIALS}
      * @throws IllegalArgumentException if this is {@link #NONE}

@@ -26,8 +26,8 @@ import org.agrona.LangUtil;
 
 /**
  * Streams a resource's records in order, each once. After a lost connection it resumes after the last delivered record.
- * With a replicated gateway it reads from the leader, and resumes in the same way at the next one. A deletion is a record
- * like any other, and does not end the replay.
+ * With a replicated gateway it reads from the leader, and resumes in the same way at the next one. A deletion is a
+ * record like any other, and does not end the replay.
  *
  * <p>Not thread-safe: use it on its client's thread.
  */

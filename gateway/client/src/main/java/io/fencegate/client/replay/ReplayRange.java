@@ -81,9 +81,9 @@ public record ReplayRange(String resource, long position, long token, long seque
     }
 
     /**
-     * Follows from the resource's current value: the record that a read would return, and every later one. If the resource
-     * is deleted or was never written, it starts with the next record. A gateway of an earlier release starts at the oldest
-     * retained record instead.
+     * Follows from the resource's current value: the record that a read would return, and every later one. If the
+     * resource is deleted or was never written, it starts with the next record. A gateway of an earlier release starts
+     * at the oldest retained record instead.
      *
      * @return a following range with that start
      */

@@ -114,11 +114,13 @@ public record Issuer(Kind kind, String name) {
     }
 
     /**
-     * Turns a token into a grant. Call it only once the lock is held: a waiter already has a higher number than the holder.
+     * Turns a token into a grant. Call it only once the lock is held: a waiter already has a higher number than the
+     * holder.
      *
      * @param resource the resource name
      * @param token any positive number that rises with each holder of the resource
-     * @return a grant whose holder is identified by the token, so that any process with that token can continue its writes
+     * @return a grant whose holder is identified by the token, so that any process with that token can continue its
+     *     writes
      * @throws IllegalArgumentException if the name is invalid, or the token is not positive
      */
     public Grant grant(final String resource, final long token) {

@@ -6,8 +6,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * One gateway's share of the resource names, written {@code index/count}.
  *
- * <p>A name's hash is the 64-bit FNV-1a of its UTF-8 bytes, passed through the finalizer of SplitMix64. Its partition is
- * that hash, unsigned, modulo the count. This never changes.
+ * <p>A name's hash is the 64-bit FNV-1a of its UTF-8 bytes, passed through the finalizer of SplitMix64. Its partition
+ * is that hash, unsigned, modulo the count. This never changes.
  *
  * <p>Immutable and thread-safe.
  *

@@ -4,15 +4,13 @@ import java.util.Arrays;
 
 /**
  * The last step of a login, in which the server proves that it holds the principal's verifier.
- *
  * <pre>
  *   serverKey = HMAC(storedKey, "Server Key")
  *   message   = 0x02, HMAC(serverKey, transcript)     sent as a second challenge; the response is empty
  * </pre>
- *
- * RFC 5802 derives the server key from the salted secret. Deriving it from the stored key lets every existing credentials
- * file sign. A client requests the signature with a nonce that starts with {@code SIG1}: older servers ignore that, and the
- * client's proof covers it, so it cannot be removed in transit.
+ * RFC 5802 derives the server key from the salted secret. Deriving it from the stored key lets every existing
+ * credentials file sign. A client requests the signature with a nonce that starts with {@code SIG1}: older servers
+ * ignore that, and the client's proof covers it, so it cannot be removed in transit.
  *
  * <p>Pure functions; any thread.
  */
