@@ -4,6 +4,7 @@ import io.fencegate.codecs.WireTemplates;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.session.Session;
+import io.fencegate.storage.session.SessionState;
 import org.agrona.DirectBuffer;
 
 /**
@@ -24,6 +25,23 @@ public interface RequestHandler {
     /** Handles a client's label. By default it is refused as malformed, as the first release does. */
     default void onIdentify(final Session session, final DirectBuffer buffer, final int offset, final int length) {
         onMalformed(session, 0, WireTemplates.IDENTIFY);
+    }
+
+    /**
+     * Handles the description of the write that will follow the next open. By default an established session stores it
+     * in {@link Session#pendingWrite()}, and any other is refused as malformed.
+     */
+    default void onPendingWrite(
+            final Session session,
+            final long token,
+            final long sequence,
+            final int payloadLength,
+            final int payloadCrc) {
+        if (session.state() == SessionState.ACTIVE) {
+            session.pendingWrite().set(token, sequence, payloadLength, payloadCrc);
+        } else {
+            onMalformed(session, 0, WireTemplates.PENDING_WRITE);
+        }
     }
 
     /** Handles an open, which raises a resource's fence. */

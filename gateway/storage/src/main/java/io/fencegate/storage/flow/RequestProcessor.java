@@ -86,6 +86,18 @@ final class RequestProcessor implements RequestHandler {
     }
 
     @Override
+    public void onPendingWrite(
+            final Session session,
+            final long token,
+            final long sequence,
+            final int payloadLength,
+            final int payloadCrc) {
+        if (!refusesBeforeHello(session, WireTemplates.PENDING_WRITE)) {
+            session.pendingWrite().set(token, sequence, payloadLength, payloadCrc);
+        }
+    }
+
+    @Override
     public void onOpen(final Session session, final long correlationId, final OpenRequest open) {
         if (refusesBeforeHello(session, WireTemplates.OPEN)) {
             return;

@@ -21,7 +21,6 @@ import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.session.Session;
-import io.fencegate.storage.session.SessionState;
 import org.agrona.DirectBuffer;
 
 /**
@@ -246,13 +245,13 @@ final class RequestDecoder {
 
     private void onPendingWrite(
             final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
-        if (!isBlock(PendingWriteDecoder.BLOCK_LENGTH, bodyLength) || session.state() != SessionState.ACTIVE) {
+        if (!isBlock(PendingWriteDecoder.BLOCK_LENGTH, bodyLength)) {
             handler.onMalformed(session, 0, PendingWriteDecoder.TEMPLATE_ID);
             return;
         }
         pending.wrap(buffer, body, header.blockLength(), header.version());
-        session.pendingWrite()
-                .set(pending.token(), pending.sequence(), pending.payloadLength(), (int) pending.payloadCrc());
+        handler.onPendingWrite(
+                session, pending.token(), pending.sequence(), pending.payloadLength(), (int) pending.payloadCrc());
     }
 
     private void onRead(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
