@@ -185,7 +185,7 @@ final class BatchPublisher implements Proposals {
     }
 
     @Override
-    public long fenceOffsetAppended() {
+    public long requestFenceSync() {
         return requestBarrier();
     }
 

@@ -81,8 +81,8 @@ final class OpenFlow {
             recorder.appendFenceRaised(handle, open, session.identity());
             fenceOffset = recorder.logFence(handle, open);
         } else {
-            // The existing fence may not be durable yet. This offset covers it.
-            fenceOffset = recorder.fenceOffsetAppended();
+            // The existing fence may not be durable yet.
+            fenceOffset = recorder.requestFenceSync();
         }
         fences.suspend(handle, session.number());
         answer.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);

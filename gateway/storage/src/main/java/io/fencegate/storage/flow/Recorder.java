@@ -66,8 +66,13 @@ public interface Recorder {
      */
     void reclaim(int handle, long token);
 
-    /** Where the fence log ends. @return offset behind its last entry */
-    long fenceOffsetAppended();
+    /**
+     * Requests that all fences raised so far become durable. A single gateway syncs its fence log anyway; the leader of
+     * a replicated one requests a barrier.
+     *
+     * @return the offset that {@link SyncProgress#fenceOffsetSynced()} reaches once they are
+     */
+    long requestFenceSync();
 
     /** Journals a refusal, which is valid only during the call. */
     void appendRefused(RefusedRequest refused);

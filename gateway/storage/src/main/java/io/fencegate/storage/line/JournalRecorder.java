@@ -103,7 +103,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
-    public long fenceOffsetAppended() {
+    public long requestFenceSync() {
         return fenceLog.appendedOffset();
     }
 

@@ -91,7 +91,7 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     }
 
     @Override
-    public long fenceOffsetAppended() {
+    public long requestFenceSync() {
         return fenceOffset;
     }
 

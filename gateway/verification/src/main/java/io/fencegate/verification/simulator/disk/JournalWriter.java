@@ -248,7 +248,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
     }
 
     @Override
-    public long fenceOffsetAppended() {
+    public long requestFenceSync() {
         listener.onOpenTaken();
         return disk.endOffset();
     }
