@@ -21,6 +21,8 @@ import io.fencegate.storage.line.Errands;
 import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.line.OlderRecords;
+import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.replay.ReplayAgent;
 import io.fencegate.storage.replay.ReplayBounds;
 import io.fencegate.storage.replay.ReplaySource;
@@ -56,7 +58,8 @@ public final class GatewayAgents implements AutoCloseable {
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<AutoCloseable> backgroundRunners = new ArrayList<>();
     private final Handover replays = new Handover(ReplayAgent.CHANNELS_MAX);
-    private final Errands errands = new Errands();
+    private final ResourceInquiry inquiry = new ResourceInquiry();
+    private final OlderRecords older = new OlderRecords();
     private final GatewayConfig config;
     private final FailStop failStop;
     private final Runnable onBackgroundResponse;
@@ -103,7 +106,7 @@ public final class GatewayAgents implements AutoCloseable {
                 ? WakeIdleStrategy.timerOnly()
                 : config.threading().admission().get();
         admissionRunner = scheduler.run(admission, wakingDriver(idle));
-        line = new EventLoopAgent(config.sessions(), handover, errands, counters, clock, SystemEpochClock.INSTANCE);
+        line = new EventLoopAgent(config.sessions(), handover, inquiry, older, counters, clock, SystemEpochClock.INSTANCE);
     }
 
     /** Opens the endpoints, and returns once clients can connect. */
@@ -133,7 +136,7 @@ public final class GatewayAgents implements AutoCloseable {
         final ReplaySource source = new ReplaySource(
                         journal, config.journal().directory(), bounds, errors, clock.nanoTime())
                 .of(config.scope().partition());
-        final ReplayAgent agent = new ReplayAgent(source, replays, errands, counters, clock);
+        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, older, counters, clock);
         runOnDemand(
                 agent,
                 agent::hasWork,
@@ -170,9 +173,19 @@ public final class GatewayAgents implements AutoCloseable {
         return counters;
     }
 
-    /** {@return what the replay agent and the event loop ask of each other} */
+    /** {@return the replay agent's lookups in the fence table, which the event loop's thread must complete} */
+    public ResourceInquiry inquiry() {
+        return inquiry;
+    }
+
+    /**
+     * {@return the cross-thread requests between the event loop and the replay agent}
+     *
+     * @deprecated use {@link #inquiry()}
+     */
+    @Deprecated
     public Errands errands() {
-        return errands;
+        return new Errands(inquiry, older);
     }
 
     /** {@return the event loop's sealer, whose keys are reloaded} */

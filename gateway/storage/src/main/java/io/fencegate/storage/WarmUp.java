@@ -23,13 +23,14 @@ import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SyncAgent;
 import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.Errands;
 import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.line.OlderRecords;
 import io.fencegate.storage.line.PatientDriver;
 import io.fencegate.storage.line.ReadPosition;
+import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Session;
@@ -107,7 +108,7 @@ public final class WarmUp {
                 answersOut,
                 new Session(limits, clock.nanoTime()),
                 new ReadPosition(aeron.countersReader(), answersOut)));
-        line = new EventLoopAgent(limits, handover, new Errands(), counters, clock, SystemEpochClock.INSTANCE);
+        line = new EventLoopAgent(limits, handover, new ResourceInquiry(), new OlderRecords(), counters, clock, SystemEpochClock.INSTANCE);
         line.serve(new Served(
                 fences, Sealer.of(List.of()), journal, Durability.PROCESS, new AppendedPosition(), PAYLOAD_LENGTH));
     }

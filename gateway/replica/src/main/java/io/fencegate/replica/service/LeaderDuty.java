@@ -166,7 +166,7 @@ final class LeaderDuty implements ReplayBounds, Leader {
 
     /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */
     private int answerInquiry() {
-        final ResourceInquiry inquiry = replica.agents().errands().inquiry();
+        final ResourceInquiry inquiry = replica.agents().inquiry();
         if (!inquiry.isAsked()) {
             return 0;
         }

@@ -1,13 +1,15 @@
 package io.fencegate.storage.line;
 
 /**
- * What the line and the replay agent do for each other. Immutable; each part tells who may call what.
+ * The cross-thread requests between the event loop and the replay agent.
  *
- * @param inquiry of the replay agent, which does not know the fences
- * @param older records that the line wants, which opens no file
+ * @param inquiry the replay agent's lookups in the fence table
+ * @param older the event loop's fetches from older segments
+ * @deprecated use {@link ResourceInquiry} and {@link OlderRecords} directly
  */
+@Deprecated
 public record Errands(ResourceInquiry inquiry, OlderRecords older) {
-    /** Nothing is asked for yet; takes the memory of both. */
+    /** Allocates both. */
     public Errands() {
         this(new ResourceInquiry(), new OlderRecords());
     }

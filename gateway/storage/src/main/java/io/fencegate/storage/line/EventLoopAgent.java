@@ -42,7 +42,8 @@ public final class EventLoopAgent implements Agent {
     private final AtomicReference<Served> served = new AtomicReference<>();
     private final SessionLimits limits;
     private final Handover handover;
-    private final Errands errands;
+    private final ResourceInquiry inquiry;
+    private final OlderRecords older;
     private final GatewayCounters counters;
     private final NanoClock clock;
     private final EpochClock epochClock;
@@ -56,25 +57,26 @@ public final class EventLoopAgent implements Agent {
     private long epochOffsetNs;
 
     /**
-     * A line that says RECOVERING until it is told to serve.
+     * Creates an event loop that refuses clients with {@code RECOVERING} until {@link #serve} or {@link #lead}.
      *
-     * @param limits of sessions
-     * @param handover brings clients that come and takes those that leave
-     * @param errands between the line and the replay agent
-     * @param counters of answers and sessions
-     * @param clock that only rises
-     * @param epochClock wall clock, for the records' timestamps only
+     * @param handover delivers admitted clients, and takes back those whose sessions have ended
+     * @param inquiry the replay agent's lookups in the fence table
+     * @param older fetches records of older segments through the replay agent
+     * @param clock a monotonic clock
+     * @param epochClock the wall clock, used only for the records' timestamps and the heartbeat counter
      */
     public EventLoopAgent(
             final SessionLimits limits,
             final Handover handover,
-            final Errands errands,
+            final ResourceInquiry inquiry,
+            final OlderRecords older,
             final GatewayCounters counters,
             final NanoClock clock,
             final EpochClock epochClock) {
         this.limits = limits;
         this.handover = handover;
-        this.errands = errands;
+        this.inquiry = inquiry;
+        this.older = older;
         this.counters = counters;
         this.clock = clock;
         this.epochClock = epochClock;
@@ -84,6 +86,22 @@ public final class EventLoopAgent implements Agent {
         nowNs = clock.nanoTime();
         duty = new DutyCycle(law, counters, nowNs);
         requests = new RequestDecoder(duty.requests());
+    }
+
+    /**
+     * Creates an event loop with the two parts of {@code errands}.
+     *
+     * @deprecated pass the {@link ResourceInquiry} and the {@link OlderRecords} to the other constructor
+     */
+    @Deprecated
+    public EventLoopAgent(
+            final SessionLimits limits,
+            final Handover handover,
+            final Errands errands,
+            final GatewayCounters counters,
+            final NanoClock clock,
+            final EpochClock epochClock) {
+        this(limits, handover, errands.inquiry(), errands.older(), counters, clock, epochClock);
     }
 
     /** Starts serving with the recovered state, from the next duty cycle. Any thread may call this, once. */
@@ -99,7 +117,7 @@ public final class EventLoopAgent implements Agent {
      * @param fences locates each resource's last record in that journal
      */
     public Outlet responses(final GatewayFacts facts, final RecordReader journal, final FenceTable fences) {
-        return new ResponsePublisher(way, facts, journal, errands.older(), fences);
+        return new ResponsePublisher(way, facts, journal, older, fences);
     }
 
     /** Serves with these rules as the leader of a replicated gateway, until {@link #standBy()}. Event loop only. */
@@ -217,8 +235,8 @@ public final class EventLoopAgent implements Agent {
         if (!isServing) {
             return 0;
         }
-        final Served parts = served.getPlain();
-        return errands.inquiry().answer(parts.fences(), parts.journal().position());
+        final Served recovered = served.getPlain();
+        return inquiry.answer(recovered.fences(), recovered.journal().position());
     }
 
     private int admitClient() {

@@ -2,9 +2,10 @@ package io.fencegate.storage.replay;
 
 import io.fencegate.journal.disk.Background;
 import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.Errands;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.line.OlderRecords;
+import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.session.SessionEnd;
 import java.util.ArrayList;
 import java.util.function.Consumer;
@@ -33,7 +34,8 @@ public final class ReplayAgent implements Agent {
     private final Consumer<RuntimeException> onFailure;
     private final ReplaySource source;
     private final Handover handover;
-    private final Errands errands;
+    private final ResourceInquiry inquiry;
+    private final OlderRecords older;
     private final GatewayCounters counters;
     private final NanoClock clock;
     private volatile boolean hasClients;
@@ -44,13 +46,15 @@ public final class ReplayAgent implements Agent {
     public ReplayAgent(
             final ReplaySource source,
             final Handover handover,
-            final Errands errands,
+            final ResourceInquiry inquiry,
+            final OlderRecords older,
             final GatewayCounters counters,
             final NanoClock clock) {
         this.source = source;
         onFailure = source::tell;
         this.handover = handover;
-        this.errands = errands;
+        this.inquiry = inquiry;
+        this.older = older;
         this.counters = counters;
         this.clock = clock;
     }
@@ -62,7 +66,7 @@ public final class ReplayAgent implements Agent {
 
     /** Returns whether a client is connected or waiting, or the event loop has requested a record. Any thread. */
     public boolean hasWork() {
-        return hasClients || handover.hasAdmitted() || errands.older().isAnyWanted();
+        return hasClients || handover.hasAdmitted() || older.isAnyWanted();
     }
 
     @Override
@@ -92,7 +96,7 @@ public final class ReplayAgent implements Agent {
     }
 
     private int fetch() {
-        return errands.older().fetch(source.stored(), onFailure);
+        return older.fetch(source.stored(), onFailure);
     }
 
     private int admitClient() {
@@ -101,7 +105,7 @@ public final class ReplayAgent implements Agent {
             return 0;
         }
         final boolean hasRoom = clients.size() < REPLAYS_MAX;
-        clients.add(new ReplayClient(channel, ++replays, hasRoom, source, errands.inquiry()));
+        clients.add(new ReplayClient(channel, ++replays, hasRoom, source, inquiry));
         counters.replays(clients.size());
         return 1;
     }

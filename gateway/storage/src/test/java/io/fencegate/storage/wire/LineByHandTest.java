@@ -25,11 +25,12 @@ import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SyncAgent;
 import io.fencegate.storage.flow.DutyCycle;
-import io.fencegate.storage.line.Errands;
 import io.fencegate.storage.line.EventLoopAgent;
 import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
+import io.fencegate.storage.line.OlderRecords;
+import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.replay.ReplayAgent;
@@ -75,7 +76,8 @@ class LineByHandTest {
     private SyncAgent recordSync;
     private WireClient alice;
     private GatewayCounters counters;
-    private Errands errands;
+    private final ResourceInquiry inquiry = new ResourceInquiry();
+    private final OlderRecords older = new OlderRecords();
     private ReplayAgent replayAgent;
     private int replayTurns;
     private long skippedNs;
@@ -96,11 +98,10 @@ class LineByHandTest {
                 replays,
                 new Logins(CredentialBook.NONE, counters),
                 SystemNanoClock.INSTANCE);
-        errands = new Errands();
         line = new EventLoopAgent(
                 fixture.limits,
                 handover,
-                errands,
+                inquiry, older,
                 counters,
                 () -> System.nanoTime() + skippedNs,
                 SystemEpochClock.INSTANCE);
@@ -211,7 +212,7 @@ class LineByHandTest {
         final ReplaySource source =
                 new ReplaySource(journal, fixture.journal(), Durability.DISK, errors::add, System.nanoTime());
         replayAgent = new ReplayAgent(
-                source, replays, errands, counters, () -> System.nanoTime() + replayTurns++ * 1_000_000L);
+                source, replays, inquiry, older, counters, () -> System.nanoTime() + replayTurns++ * 1_000_000L);
         hello(alice);
         alice.sendOpen("orders", T1, 0);
         assertEquals("Opened", reply().name);
@@ -366,13 +367,13 @@ class LineByHandTest {
             assertEquals("RequestRefused UNKNOWN_RESOURCE", reply(bob).brief());
             assertNull(alice.tryReply(), "the line opens no file");
 
-            assertEquals(1, errands.older().fetch(stored, damages::add));
+            assertEquals(1, older.fetch(stored, damages::add));
 
             assertEquals("old", new String(reply().payload, StandardCharsets.US_ASCII));
             assertEquals("RequestRefused UNKNOWN_RESOURCE", reply().brief(), "in the order of the requests");
             bob.sendRead("orders");
             assertEquals("old", new String(reply(bob).payload, StandardCharsets.US_ASCII), "it is still at hand");
-            assertEquals(0, errands.older().fetch(stored, damages::add));
+            assertEquals(0, older.fetch(stored, damages::add));
         }
     }
 
@@ -394,7 +395,7 @@ class LineByHandTest {
             assertEquals("WriteAccepted ACCEPTED", reply(bob).brief());
             new JournalDirectory(fixture.journal()).deleteSegment(1, 1);
 
-            assertEquals(1, errands.older().fetch(stored, damages::add));
+            assertEquals(1, older.fetch(stored, damages::add));
 
             assertEquals("new", new String(reply().payload, StandardCharsets.US_ASCII));
         }
@@ -438,14 +439,14 @@ class LineByHandTest {
         try (StoredRecords stored = journal.openStored()) {
             alice.sendRead("orders");
             turns();
-            assertEquals(1, errands.older().fetch(stored, damages::add));
+            assertEquals(1, older.fetch(stored, damages::add));
             assertEquals("RequestRefused OVERLOADED", reply().brief());
 
             Files.delete(segment);
             Files.move(aside, segment);
             alice.sendRead("orders");
             turns();
-            assertEquals(1, errands.older().fetch(stored, damages::add));
+            assertEquals(1, older.fetch(stored, damages::add));
             assertEquals("old", new String(reply().payload, StandardCharsets.US_ASCII));
         }
     }
@@ -456,7 +457,7 @@ class LineByHandTest {
         replayAgent = new ReplayAgent(
                 new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
                 replays,
-                errands,
+                inquiry, older,
                 counters,
                 () -> System.nanoTime() + replayTurns++ * 10_000_000L);
         writeWhatIsDamagedAtOnce();
@@ -485,7 +486,7 @@ class LineByHandTest {
             replayAgent = new ReplayAgent(
                     new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
                     replays,
-                    errands,
+                    inquiry, older,
                     counters,
                     () -> System.nanoTime() + recoveryNs);
             assertEquals("ReplayEnded MALFORMED", reply(reader).brief());
@@ -498,7 +499,7 @@ class LineByHandTest {
     private void readWhatIsDamaged(final StoredRecords stored) {
         alice.sendRead("orders");
         turns();
-        assertEquals(1, errands.older().fetch(stored, damages::add));
+        assertEquals(1, older.fetch(stored, damages::add));
         assertEquals("RequestRefused CORRUPT_PAYLOAD", reply().brief());
         assertEquals(1, damages.size());
     }
