@@ -54,7 +54,7 @@ final class ReplayClient implements AutoCloseable {
     private final ReplaySource source;
     private final ResourceInquiry inquiry;
     private final ReplayPublisher publisher;
-    private ReplayState state = ReplayState.REQUEST_AWAITED;
+    private State state = State.REQUEST_AWAITED;
     private JournalReader reader;
 
     /** Null unless the client asked for progress reports. */
@@ -77,6 +77,18 @@ final class ReplayClient implements AutoCloseable {
     private long positionFirst;
     private long positionGone;
     private boolean isEndSaid;
+
+    /** The steps of a replay. */
+    private enum State {
+        /** The client has not sent its request. */
+        REQUEST_AWAITED,
+        /** The event loop is looking up the resource. */
+        LOOKING_UP,
+        /** Records are read and sent. */
+        READING,
+        /** Nothing more is read, and the last message is being sent. */
+        ENDING
+    }
 
     /**
      * Creates the replay of a client that has connected.
@@ -122,8 +134,8 @@ final class ReplayClient implements AutoCloseable {
 
     /** A reader may begin before the requested position, to learn names. Losing that part loses no requested record. */
     private void onTrimmed(final long historyBegin) {
-        if (state == ReplayState.READING && historyBegin <= positionLeast && reader.position() < positionLeast) {
-            state = ReplayState.RESOURCE_SOUGHT;
+        if (state == State.READING && historyBegin <= positionLeast && reader.position() < positionLeast) {
+            state = State.LOOKING_UP;
         } else {
             end(Verdict.TRIMMED, historyBegin);
         }
@@ -131,10 +143,10 @@ final class ReplayClient implements AutoCloseable {
 
     /** Closes files that retention has removed, so that a slow client cannot keep their disk space in use. */
     private void letGoOfRemoved(final long nowNs) {
-        if (state == ReplayState.ENDING) {
+        if (state == State.ENDING) {
             CloseHelper.close(reader);
             reader = null;
-        } else if (state == ReplayState.READING
+        } else if (state == State.READING
                 && reader.position() < positionEnd
                 && nowNs - keptNs >= KEPT_INTERVAL_NS) {
             keptNs = nowNs;
@@ -149,7 +161,7 @@ final class ReplayClient implements AutoCloseable {
         switch (state) {
             case REQUEST_AWAITED:
                 return 0;
-            case RESOURCE_SOUGHT:
+            case LOOKING_UP:
                 return seek(nowNs);
             case READING:
                 return read(nowNs);
@@ -178,7 +190,7 @@ final class ReplayClient implements AutoCloseable {
 
     private Action onRequest(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
-        if (state != ReplayState.REQUEST_AWAITED || !isWhole || !request.decode(buffer, offset, length)) {
+        if (state != State.REQUEST_AWAITED || !isWhole || !request.decode(buffer, offset, length)) {
             end(Verdict.MALFORMED, 0);
         } else if (!channel.session().mayUse(request.name(), 0, request.nameLength())) {
             end(Verdict.NOT_ALLOWED, 0);
@@ -190,7 +202,7 @@ final class ReplayClient implements AutoCloseable {
             channel.session().welcome(number, request.clientId());
             publisher.putBegun(source.identity(), source.generation());
             positionLeast = request.position();
-            state = ReplayState.RESOURCE_SOUGHT;
+            state = State.LOOKING_UP;
         }
         return Action.CONTINUE;
     }
@@ -251,7 +263,7 @@ final class ReplayClient implements AutoCloseable {
             final boolean isAfterLast =
                     last.position() > 0 && !request.isWanted(inquiry.lastToken(), inquiry.lastSequence());
             isGapPossible = positionLeast == 0 && request.hasFirst() && historyBegin > 1 && !isAfterLast;
-            state = ReplayState.READING;
+            state = State.READING;
         }
     }
 
@@ -285,7 +297,7 @@ final class ReplayClient implements AutoCloseable {
             // Retention overtook this read, and may have removed records of this resource.
             end(Verdict.TRIMMED, reader.positionFirst());
         } else {
-            state = ReplayState.READING;
+            state = State.READING;
         }
     }
 
@@ -302,7 +314,7 @@ final class ReplayClient implements AutoCloseable {
 
     private int read(final long nowNs) {
         int count = 0;
-        while (count < RECORDS_PER_TURN && state == ReplayState.READING && isFlushed(nowNs)) {
+        while (count < RECORDS_PER_TURN && state == State.READING && isFlushed(nowNs)) {
             if (reader.position() >= positionEnd) {
                 end(isGapPossible ? Verdict.TRIMMED : verdictAtEnd, isGapPossible ? reader.positionFirst() : 0);
             } else if (reportsProgress(nowNs)) {
@@ -349,9 +361,9 @@ final class ReplayClient implements AutoCloseable {
     }
 
     private void end(final Verdict reason, final long historyBegin) {
-        if (state != ReplayState.ENDING) {
+        if (state != State.ENDING) {
             letInquiryGo();
-            state = ReplayState.ENDING;
+            state = State.ENDING;
             verdict = reason;
             positionFirst = historyBegin;
         }
@@ -379,7 +391,7 @@ final class ReplayClient implements AutoCloseable {
         }
         final SessionEnd due = session.endDue(nowNs);
         // A refused client did send its request, however late the gateway read it.
-        return due == SessionEnd.NO_HELLO && state == ReplayState.ENDING ? null : due;
+        return due == SessionEnd.NO_HELLO && state == State.ENDING ? null : due;
     }
 
     /** Returns the verdict with which the gateway refused or aborted this replay, or null. */
