@@ -14,7 +14,7 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.line.FrameReader;
+import io.fencegate.storage.transport.FrameReader;
 import io.fencegate.storage.session.LoginAttempt;
 import org.agrona.DirectBuffer;
 

@@ -8,6 +8,7 @@ import io.fencegate.storage.flow.Caller;
 import io.fencegate.storage.flow.Intake;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.transport.FrameReader;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 

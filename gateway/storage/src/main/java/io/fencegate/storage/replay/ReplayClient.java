@@ -14,7 +14,7 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.line.FrameReader;
+import io.fencegate.storage.transport.FrameReader;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;

@@ -1,4 +1,4 @@
-package io.fencegate.storage.line;
+package io.fencegate.storage.transport;
 
 import io.aeron.Image;
 import io.aeron.logbuffer.ControlledFragmentHandler;
@@ -12,19 +12,19 @@ import org.agrona.DirectBuffer;
  * <p>Used by the thread of the agent that serves the client.
  */
 public abstract class FrameReader implements ControlledFragmentHandler {
-    private final Image log;
+    private final Image image;
     private boolean isInHandler;
     private boolean isBroken;
 
-    protected FrameReader(final Image log) {
-        this.log = log;
+    protected FrameReader(final Image image) {
+        this.image = image;
     }
 
     /**
      * Creates a reader that passes fragments to {@code handler}, and runs {@code onBroken} once if a frame is invalid.
      */
-    public static FrameReader of(final Image log, final ControlledFragmentHandler handler, final Runnable onBroken) {
-        return new FrameReader(log) {
+    public static FrameReader of(final Image image, final ControlledFragmentHandler handler, final Runnable onBroken) {
+        return new FrameReader(image) {
             @Override
             protected Action onFrame(
                     final DirectBuffer buffer, final int offset, final int length, final Header header) {
@@ -51,7 +51,7 @@ public abstract class FrameReader implements ControlledFragmentHandler {
         }
         int fragments = 0;
         try {
-            fragments = log.controlledPoll(this, limit);
+            fragments = image.controlledPoll(this, limit);
         } catch (final RuntimeException ex) {
             if (isInHandler) {
                 throw ex;
