@@ -106,7 +106,8 @@ public final class GatewayAgents implements AutoCloseable {
                 ? WakeIdleStrategy.timerOnly()
                 : config.threading().admission().get();
         admissionRunner = scheduler.run(admission, wakingDriver(idle));
-        line = new EventLoopAgent(config.sessions(), handover, inquiry, older, counters, clock, SystemEpochClock.INSTANCE);
+        line = new EventLoopAgent(
+                config.sessions(), handover, inquiry, older, counters, clock, SystemEpochClock.INSTANCE);
     }
 
     /** Opens the endpoints, and returns once clients can connect. */

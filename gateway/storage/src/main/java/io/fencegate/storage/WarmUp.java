@@ -108,7 +108,14 @@ public final class WarmUp {
                 answersOut,
                 new Session(limits, clock.nanoTime()),
                 new ReadPosition(aeron.countersReader(), answersOut)));
-        line = new EventLoopAgent(limits, handover, new ResourceInquiry(), new OlderRecords(), counters, clock, SystemEpochClock.INSTANCE);
+        line = new EventLoopAgent(
+                limits,
+                handover,
+                new ResourceInquiry(),
+                new OlderRecords(),
+                counters,
+                clock,
+                SystemEpochClock.INSTANCE);
         line.serve(new Served(
                 fences, Sealer.of(List.of()), journal, Durability.PROCESS, new AppendedPosition(), PAYLOAD_LENGTH));
     }

@@ -14,8 +14,8 @@ import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.core.access.NamePrefix;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.transport.FrameReader;
 import io.fencegate.storage.session.LoginAttempt;
+import io.fencegate.storage.transport.FrameReader;
 import org.agrona.DirectBuffer;
 
 /**

@@ -14,10 +14,10 @@ import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecordHandler;
 import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.storage.line.ClientChannel;
-import io.fencegate.storage.transport.FrameReader;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
+import io.fencegate.storage.transport.FrameReader;
 import java.io.UncheckedIOException;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -146,9 +146,7 @@ final class ReplayClient implements AutoCloseable {
         if (state == State.ENDING) {
             CloseHelper.close(reader);
             reader = null;
-        } else if (state == State.READING
-                && reader.position() < positionEnd
-                && nowNs - keptNs >= KEPT_INTERVAL_NS) {
+        } else if (state == State.READING && reader.position() < positionEnd && nowNs - keptNs >= KEPT_INTERVAL_NS) {
             keptNs = nowNs;
             reader.checkKept();
         }

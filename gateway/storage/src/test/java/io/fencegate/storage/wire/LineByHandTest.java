@@ -101,7 +101,8 @@ class LineByHandTest {
         line = new EventLoopAgent(
                 fixture.limits,
                 handover,
-                inquiry, older,
+                inquiry,
+                older,
                 counters,
                 () -> System.nanoTime() + skippedNs,
                 SystemEpochClock.INSTANCE);
@@ -457,7 +458,8 @@ class LineByHandTest {
         replayAgent = new ReplayAgent(
                 new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
                 replays,
-                inquiry, older,
+                inquiry,
+                older,
                 counters,
                 () -> System.nanoTime() + replayTurns++ * 10_000_000L);
         writeWhatIsDamagedAtOnce();
@@ -486,7 +488,8 @@ class LineByHandTest {
             replayAgent = new ReplayAgent(
                     new ReplaySource(journal, fixture.journal(), Durability.PROCESS, errors::add, System.nanoTime()),
                     replays,
-                    inquiry, older,
+                    inquiry,
+                    older,
                     counters,
                     () -> System.nanoTime() + recoveryNs);
             assertEquals("ReplayEnded MALFORMED", reply(reader).brief());
