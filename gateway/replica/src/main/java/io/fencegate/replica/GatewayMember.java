@@ -62,8 +62,8 @@ public final class GatewayMember implements AutoCloseable {
     }
 
     /**
-     * Starts a member as {@link #launch(MemberConfig, NodeListener)} does, and reports each launch of its media driver. A
-     * member launches a new driver at every restart, and has none while its Raft directory waits for a repair.
+     * Starts a member as {@link #launch(MemberConfig, NodeListener)} does, and reports each launch of its media driver.
+     * A member launches a new driver at every restart, and has none while its Raft directory waits for a repair.
      *
      * @param config the member's configuration
      * @param listener receives notices and at most one failure

@@ -13,10 +13,11 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The thread that serves requests: runs the {@link EventLoopAgent}, gets its UDP responses sent, and sleeps if so configured.
+ * The thread that serves requests: runs the {@link EventLoopAgent}, gets its UDP responses sent, and sleeps if so
+ * configured.
  *
- * <p>While UDP clients are active and the media driver is in this process, this thread also sends and receives. It hands that
- * back when only IPC clients are active, so that they do not wait for system calls on idle sockets.
+ * <p>While UDP clients are active and the media driver is in this process, this thread also sends and receives. It
+ * hands that back when only IPC clients are active, so that they do not wait for system calls on idle sockets.
  *
  * <p>One thread, except for the {@code onBackground} methods.
  */

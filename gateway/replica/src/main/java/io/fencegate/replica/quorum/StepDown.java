@@ -41,8 +41,8 @@ final class StepDown {
     }
 
     /**
-     * Does the same for a winner that still waits for a majority to join it. It has no timeout and ignores vote requests,
-     * but it gives up when a member reports a log of a later term.
+     * Does the same for a winner that still waits for a majority to join it. It has no timeout and ignores vote
+     * requests, but it gives up when a member reports a log of a later term.
      */
     void abandonElection(final int refuserId, final long laterTerm, final long nowMs) {
         final long state = consensus.electionStateCounter().get();

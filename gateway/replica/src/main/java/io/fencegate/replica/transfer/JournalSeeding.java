@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * member 0 creates the journal and the others copy it.
  *
  * <p>A journal that cannot be used stays as it is while no peer has a better one. A damaged one stays until its
- * replacement is verified. If every peer has damage in its history, a copy from which a member can start is good enough.
+ * replacement is verified. If every peer has damage in its history, a copy from which a member can start is good
+ * enough.
  *
  * <p>The service thread, before the member votes. Another thread may close it.
  */

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The members of a cluster, and queries to their {@link JournalServer}s. A query blocks for up to three seconds for each
- * member that does not respond.
+ * The members of a cluster, and queries to their {@link JournalServer}s. A query blocks for up to three seconds for
+ * each member that does not respond.
  *
  * @param clusterId identifies the cluster
  * @param memberId this member

@@ -38,7 +38,9 @@ public final class CheckpointAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(CheckpointAgent.class);
     private static final long INTERVAL_NS = 10_000_000_000L;
 
-    /** The bytes of records after which a checkpoint is due, however few the records and however recent the last one. */
+    /**
+     * The bytes of records after which a checkpoint is due, however few the records and however recent the last one.
+     */
     private static final long BACKLOG_LENGTH_MAX = 256L << 20;
 
     /** At this multiple of that backlog the agent stops resting, so that a fast writer does not outrun it. */
@@ -134,7 +136,9 @@ public final class CheckpointAgent implements Agent {
         return isBacklogLong || last.isOverdue(synced) || isGrown(nowNs);
     }
 
-    /** A checkpoint of many resources is itself long, and is worth writing only for at least as many bytes of records. */
+    /**
+     * A checkpoint of many resources is itself long, and is worth writing only for at least as many bytes of records.
+     */
     private long backlogLimit() {
         return Math.max(backlogLengthMax, (long) last.resources() * JournalLimits.RESOURCE_LENGTH_MAX);
     }

@@ -66,7 +66,8 @@ public final class SyncAgent implements Agent {
         /**
          * Syncs everything appended so far.
          *
-         * @throws java.io.UncheckedIOException if that fails; the state on disk is then unknown, and the process must stop
+         * @throws java.io.UncheckedIOException if that fails; the state on disk is then unknown, and the process must
+         *     stop
          */
         void sync();
     }

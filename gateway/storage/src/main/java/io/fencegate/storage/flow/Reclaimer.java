@@ -5,9 +5,9 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.storage.session.Sessions;
 
 /**
- * Chooses the fences that make room in a full table. A fence is idle if it has no record and no session uses or pins it. The
- * lowest tokens go first, so that grants which are yet to be opened stay above {@link FenceTable#reclaimedToken()} for as
- * long as possible.
+ * Chooses the fences that make room in a full table. A fence is idle if it has no record and no session uses or pins
+ * it. The lowest tokens go first, so that grants which are yet to be opened stay above
+ * {@link FenceTable#reclaimedToken()} for as long as possible.
  *
  * <p>One pass over the table finds a sixteenth of it. If a pass finds all idle fences, closes add to them, and the next
  * pass waits until a session has ended: a table that is really full refuses quickly.

@@ -21,8 +21,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decides each request: reserves a response slot, checks the fence, appends the record, updates the fence table and queues
- * the response. A session sends one hello first; anything out of that order is malformed.
+ * Decides each request: reserves a response slot, checks the fence, appends the record, updates the fence table and
+ * queues the response. A session sends one hello first; anything out of that order is malformed.
  *
  * <p>Runs on the event loop and does not allocate.
  */

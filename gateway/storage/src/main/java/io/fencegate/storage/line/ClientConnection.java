@@ -15,8 +15,8 @@ import org.agrona.concurrent.NanoClock;
 /** A client's two Aeron streams, as the event loop reads requests from one and sends responses on the other. */
 final class ClientConnection extends FrameReader implements Caller {
     /**
-     * How long a pipelining IPC client is not polled once its requests are all read. Polling takes the cache line that the
-     * client writes next, and stalls it for each request. A lone request starts no pause.
+     * How long a pipelining IPC client is not polled once its requests are all read. Polling takes the cache line that
+     * the client writes next, and stalls it for each request. A lone request starts no pause.
      */
     private static final long BATCH_NS = 2_000;
 

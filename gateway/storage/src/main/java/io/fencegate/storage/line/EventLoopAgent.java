@@ -18,8 +18,8 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The event loop's agent: admits sessions, and runs the {@link DutyCycle} with the clock's time. It never waits for a client,
- * a disk, the media driver or another thread.
+ * The event loop's agent: admits sessions, and runs the {@link DutyCycle} with the clock's time. It never waits for a
+ * client, a disk, the media driver or another thread.
  *
  * <p>One thread. After warm-up it allocates only when a client connects or leaves.
  */
@@ -35,7 +35,10 @@ public final class EventLoopAgent implements Agent {
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    /** About a microsecond: a blocking IPC client's next request comes sooner, and a whole duty cycle would notice it later. */
+    /**
+     * About a microsecond: a blocking IPC client's next request comes sooner, and a whole duty cycle would notice it
+     * later.
+     */
     private static final int LONE_POLLS = 128;
 
     private final ResponseTarget way = new ResponseTarget();

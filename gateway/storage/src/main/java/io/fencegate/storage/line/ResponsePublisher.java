@@ -22,8 +22,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes responses directly in the client's term buffer. A read's payload is copied from the current segment, or waits until
- * it has been fetched from an older one. Event loop only; does not allocate.
+ * Encodes responses directly in the client's term buffer. A read's payload is copied from the current segment, or waits
+ * until it has been fetched from an older one. Event loop only; does not allocate.
  */
 final class ResponsePublisher implements Outlet {
     private static final int FIXED_LENGTH =

@@ -7,7 +7,10 @@ import io.fencegate.core.grant.Partition;
 import io.fencegate.core.grant.ResourceName;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Public API: thrown at start-up when a journal belongs to another issuer or partition than the gateway's settings name. */
+/**
+ * Public API: thrown at start-up when a journal belongs to another issuer or partition than the gateway's settings
+ * name.
+ */
 public final class ScopeMismatchException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

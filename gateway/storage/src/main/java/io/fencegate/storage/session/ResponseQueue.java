@@ -1,8 +1,8 @@
 package io.fencegate.storage.session;
 
 /**
- * The pending responses of one session. They are sent in request order, each once what it reports is durable. One extra slot
- * holds the {@code OVERLOADED} refusal; while that is taken too, the session is not read.
+ * The pending responses of one session. They are sent in request order, each once what it reports is durable. One extra
+ * slot holds the {@code OVERLOADED} refusal; while that is taken too, the session is not read.
  *
  * <p>All slots are allocated at the start. Event loop only.
  */

@@ -6,8 +6,8 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads one client's request frames. Over UDP anybody can send a frame with a false length, which would lead a reader out of
- * the log buffer. Such a frame ends only that client's requests.
+ * Reads one client's request frames. Over UDP anybody can send a frame with a false length, which would lead a reader
+ * out of the log buffer. Such a frame ends only that client's requests.
  *
  * <p>Used by the thread of the agent that serves the client.
  */
