@@ -14,6 +14,7 @@ import io.fencegate.cluster.NodeListener.Reason;
 import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
+import io.fencegate.cluster.config.PortPlaceholder;
 import io.fencegate.cluster.config.StorageConfig;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
@@ -391,7 +392,9 @@ public final class ClusterNode implements AutoCloseable {
         private void awaitCatchupPort() {
             final MemberAddress self = config.self();
             final long deadlineNs = System.nanoTime() + PORT_RELEASE_NS;
-            while (!isStopped.get() && deadlineNs - System.nanoTime() > 0) {
+            while (!isStopped.get()
+                    && deadlineNs - System.nanoTime() > 0
+                    && !PortPlaceholder.isOccupying(PortPlaceholder.Protocol.UDP, self.catchupPort())) {
                 try {
                     new DatagramSocket(new InetSocketAddress(self.host(), self.catchupPort())).close();
                     return;

@@ -18,6 +18,7 @@ import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.driver.MemberNames;
+import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.SoundReceiveEndpoint;
 import io.fencegate.cluster.integrity.FrameChecksum;
 import java.io.File;
@@ -83,7 +84,7 @@ final class NodeContexts {
     }
 
     MediaDriver.Context driver(final Runnable terminationHook) {
-        return SoundReceiveEndpoint.with(new MediaDriver.Context())
+        return SoundReceiveEndpoint.with(ReservedPortBinder.install(new MediaDriver.Context()))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Internal: finds unused UDP ports below the usual ephemeral range. The ports are not reserved, so each process starts
- * its search at a different port to make collisions unlikely.
+ * Internal: finds unused UDP ports below the usual ephemeral range. Other Fencegate processes do not pick the same
+ * ports, but another program can take them before the caller binds them.
  *
  * <p>Thread-safe.
  */
@@ -22,7 +22,11 @@ public final class FreePorts {
      * @throws IllegalStateException if there are not enough free ports
      */
     public static List<MemberEndpoints> find(final String host, final int members) {
-        final int first = inARow(host, members * MemberEndpoints.PORTS);
+        return layOut(host, inARow(host, members * MemberEndpoints.PORTS), members);
+    }
+
+    /** Returns the endpoints of members on consecutive ports. */
+    static List<MemberEndpoints> layOut(final String host, final int first, final int members) {
         return IntStream.range(0, members)
                 .mapToObj(i -> MemberEndpoints.of(host, first + i * MemberEndpoints.PORTS))
                 .toList();

@@ -1,6 +1,7 @@
 package io.fencegate.sequencer;
 
 import io.aeron.cluster.service.ClusteredService;
+import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
@@ -32,6 +33,9 @@ public final class SequencerCluster implements AutoCloseable {
     private final List<MemberEndpoints> members;
     private final List<SequencerNode> nodes;
 
+    /** Null if the caller chose the ports. */
+    private PortReservation ports;
+
     private SequencerCluster(final List<MemberEndpoints> members, final List<SequencerNode> nodes) {
         this.nodes = nodes;
         this.members = members;
@@ -49,7 +53,7 @@ public final class SequencerCluster implements AutoCloseable {
      */
     public static SequencerCluster launch(
             final int members, final Path directory, final SealKey.Source keyFile, final StopListener listener) {
-        return launch(FreePorts.find("localhost", members), directory, keyFile, listener);
+        return launch(members, directory, aeronDirectory(directory), keyFile, listener);
     }
 
     /**
@@ -69,8 +73,9 @@ public final class SequencerCluster implements AutoCloseable {
             final Path aeronDirectory,
             final SealKey.Source keyFile,
             final StopListener listener) {
-        return launch(
-                SequencerConfig.embedded(FreePorts.find("localhost", members), directory, aeronDirectory, keyFile),
+        return launchOnFreePorts(
+                members,
+                endpoints -> SequencerConfig.embedded(endpoints, directory, aeronDirectory, keyFile),
                 listener);
     }
 
@@ -93,10 +98,12 @@ public final class SequencerCluster implements AutoCloseable {
             final SealKey.Source keyFile,
             final Admission admission,
             final StopListener listener) {
-        final List<SequencerConfig> configs =
-                SequencerConfig.embedded(FreePorts.find("localhost", members), directory, aeronDirectory, keyFile);
-        return launch(
-                configs.stream().map(config -> config.withAdmission(admission)).toList(), listener);
+        return launchOnFreePorts(
+                members,
+                endpoints -> SequencerConfig.embedded(endpoints, directory, aeronDirectory, keyFile).stream()
+                        .map(config -> config.withAdmission(admission))
+                        .toList(),
+                listener);
     }
 
     /**
@@ -163,6 +170,22 @@ public final class SequencerCluster implements AutoCloseable {
         return start(configs, config -> otherService(config, services.get()), idling, listener);
     }
 
+    private static SequencerCluster launchOnFreePorts(
+            final int members,
+            final Function<List<MemberEndpoints>, List<SequencerConfig>> configs,
+            final StopListener listener) {
+        final PortReservation ports = PortReservation.udp("localhost", members * MemberEndpoints.PORTS);
+        try {
+            final SequencerCluster cluster =
+                    launch(configs.apply(FreePorts.layOut("localhost", ports.first(), members)), listener);
+            cluster.ports = ports;
+            return cluster;
+        } catch (final Throwable failure) {
+            ports.close();
+            throw failure;
+        }
+    }
+
     private static HostedSequencer otherService(final SequencerConfig config, final ClusteredService service) {
         final SequencerCounters counters = new SequencerCounters();
         // Only the lease service has a bootstrap step.
@@ -214,6 +237,7 @@ public final class SequencerCluster implements AutoCloseable {
         for (int i = nodes.size() - 1; i >= 0; i--) {
             CloseHelper.quietClose(nodes.get(i));
         }
+        CloseHelper.quietClose(ports);
     }
 
     /** Returns a path that depends only on the data directory, in {@code /dev/shm} if that is writable. */

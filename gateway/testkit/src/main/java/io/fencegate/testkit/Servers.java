@@ -4,6 +4,8 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.link.ClientDriverDirectories;
+import io.fencegate.cluster.config.PortReservation;
+import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.WakingDriver;
 import io.fencegate.codecs.wakeup.LocalDriver;
 import io.fencegate.core.fence.GatewayScope;
@@ -13,7 +15,6 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.login.CredentialBook;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.SequencerCluster;
 import io.fencegate.sequencer.SequencerConfig;
@@ -36,11 +37,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /** The media driver, sequencer and gateway of one {@link EmbeddedFencegate}. Not thread-safe. */
 final class Servers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
+    private static final int GATEWAY_PORTS = 2;
     private static final long LEADER_TIMEOUT_MS = 60_000;
     private static final int SEGMENT_LENGTH = 8 << 20;
     private static final int TERM_LENGTH = 1 << 20;
@@ -49,7 +52,8 @@ final class Servers implements AutoCloseable {
     private final SealKey.Source keys =
             SealKey.Source.of(SealKey.parse(UUID.randomUUID().toString().replace("-", "")));
     private final List<SequencerNode> running = new ArrayList<>();
-    private final int gatewayPort = FreePorts.inARow(HOST, 2);
+    private final PortReservation ports;
+    private final int gatewayPort;
     private final List<MemberEndpoints> members;
     private final Path directory;
     private final IssuerRule issuer;
@@ -59,7 +63,11 @@ final class Servers implements AutoCloseable {
     Servers(final Path directory, final int nodes, final IssuerRule issuer) {
         this.issuer = issuer;
         this.directory = directory;
-        this.members = issuer.isExternal() ? List.of() : FreePorts.find(HOST, nodes);
+        ports = PortReservation.udp(HOST, GATEWAY_PORTS + nodes * MemberEndpoints.PORTS);
+        gatewayPort = ports.first();
+        members = IntStream.range(0, nodes)
+                .mapToObj(node -> MemberEndpoints.of(HOST, gatewayPort + GATEWAY_PORTS + node * MemberEndpoints.PORTS))
+                .toList();
     }
 
     void start() throws IOException {
@@ -73,6 +81,7 @@ final class Servers implements AutoCloseable {
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .termBufferSparseFile(true);
+        ReservedPortBinder.install(context);
         driver = MediaDriver.launch(WakingDriver.configure(
                 context.sharedThreadFactory(Thread::new), new LocalDriver(context.aeronDirectoryName())));
         Files.createDirectories(journalDirectory());
@@ -180,7 +189,7 @@ final class Servers implements AutoCloseable {
     @Override
     public void close() {
         final IllegalStateException earlier = failure.get();
-        CloseHelper.closeAll(this::stopGateway, this::stopSequencer, driver);
+        CloseHelper.closeAll(this::stopGateway, this::stopSequencer, driver, ports);
         if (earlier != null) {
             throw earlier;
         }

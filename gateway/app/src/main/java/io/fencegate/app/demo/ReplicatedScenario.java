@@ -22,7 +22,9 @@ import io.fencegate.journal.LogicalHash;
 import io.fencegate.replica.MemberConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -38,6 +40,7 @@ import org.agrona.IoUtil;
  */
 final class ReplicatedScenario {
     private static final int MEMBERS = 3;
+    private static final int START_ATTEMPTS = 3;
     private static final int STREAM_LENGTH = 100;
 
     /** Writes that the client has been asked for and has not reported, so that it is busy when the leader dies. */
@@ -51,15 +54,12 @@ final class ReplicatedScenario {
     private final Stage stage;
     private final Timeline timeline;
     private final String sealKey;
-    private final String addresses;
+    private String addresses;
 
     ReplicatedScenario(final Stage stage, final Timeline timeline) {
         this.stage = stage;
         this.timeline = timeline;
         sealKey = Settings.SEAL_KEY_FILE.name() + "=" + StateDirectory.sealKey(stage.directory());
-        addresses = MemberAddresses.free(MEMBERS).stream()
-                .map(member -> member.at(member.ingressPort()))
-                .collect(Collectors.joining(",", Settings.GATEWAY_MEMBERS.name() + "=", ""));
     }
 
     void play() {
@@ -101,14 +101,11 @@ final class ReplicatedScenario {
     private Cast start() {
         SealKeyFile.create(StateDirectory.sealKey(stage.directory()));
         timeline.tell("gateway", "starting " + MEMBERS + " members, which form a cluster and elect a leader");
-        for (int id = 0; id < MEMBERS; id++) {
-            stage.removeAtEnd(SharedMemory.of(defaults).gatewayMember(stage.directory(), id));
-            members.add(launchMember(id, "member " + id, "--floor", "0"));
-        }
+        launchMembers();
         final Role sequencer = stage.startRole("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
         timeline.tell("sequencer", "started, pid=" + sequencer.process().pid());
         final Role driver = stage.startRole("driver", "driver");
-        final List<Role> ready = members.stream().map(stage::awaitRole).toList();
+        final List<Role> ready = awaitMembers();
         timeline.tell(
                 "gateway",
                 "started with " + MEMBERS + " members, pids="
@@ -116,6 +113,53 @@ final class ReplicatedScenario {
         final Cast cast = new Cast(stage, timeline, sequencer, driver);
         cast.enter(ready.get(0).endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
         return cast;
+    }
+
+    private void launchMembers() {
+        addresses = MemberAddresses.free(MEMBERS).stream()
+                .map(member -> member.at(member.ingressPort()))
+                .collect(Collectors.joining(",", Settings.GATEWAY_MEMBERS.name() + "=", ""));
+        for (int id = 0; id < MEMBERS; id++) {
+            stage.removeAtEnd(SharedMemory.of(defaults).gatewayMember(stage.directory(), id));
+            members.add(launchMember(id, "member " + id, "--floor", "0"));
+        }
+    }
+
+    /** Another program can take a port before a member binds it. That member exits, and all start again on other ports. */
+    private List<Role> awaitMembers() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return awaitReady();
+            } catch (final CommandException failed) {
+                final boolean wasRefused = members.stream()
+                        .anyMatch(member -> !member.isAlive() && member.exitCode() == ExitCode.USAGE.code());
+                if (!wasRefused || attempt == START_ATTEMPTS) {
+                    throw failed;
+                }
+            }
+            for (int id = 0; id < MEMBERS; id++) {
+                members.get(id).close();
+                IoUtil.delete(GatewayDirectory.member(stage.directory(), id).toFile(), false);
+            }
+            members.clear();
+            launchMembers();
+        }
+    }
+
+    /** Polls all members in turn, because the others wait for ever for one that has exited. */
+    private List<Role> awaitReady() {
+        final Map<ChildProcess, String> readyLines = new HashMap<>();
+        await(
+                () -> {
+                    members.forEach(member -> readyLines.computeIfAbsent(member, ChildProcess::poll));
+                    return readyLines.size();
+                },
+                count -> count == MEMBERS);
+        return members.stream()
+                .map(member -> readyLines.containsKey(member)
+                        ? new Role(member, readyLines.get(member))
+                        : stage.awaitRole(member))
+                .toList();
     }
 
     private ChildProcess launchMember(final int id, final String name, final String... more) {

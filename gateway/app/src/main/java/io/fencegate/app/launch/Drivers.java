@@ -10,6 +10,7 @@ import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClockStepGuard;
+import io.fencegate.cluster.driver.ReservedPortBinder;
 import io.fencegate.cluster.driver.SoundReceiveEndpoint;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class Drivers {
                     .dirDeleteOnShutdown(true)
                     .warnIfDirectoryExists(false);
             ClockStepGuard.install(context);
+            ReservedPortBinder.install(context);
             final Optional<DriverGroup> group =
                     configuration.get(Settings.DRIVER_GROUP).map(DriverGroup::new);
             final Optional<DriverLogs.Overflow> overflow =

@@ -70,12 +70,13 @@ public final class GatewayMembers {
     }
 
     /**
-     * Checks the settings and the directory for running all members here. Starts nothing.
+     * Checks the settings and the directory for running all members here, and reserves their ports. Starts nothing.
      *
      * @throws CommandException USAGE if they do not fit
      */
-    public static GatewayMembers all(final Configuration configuration, final Path directory, final Terminal terminal) {
-        final List<MemberAddress> addresses = MemberAddresses.local(configuration);
+    public static GatewayMembers all(
+            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly assembly) {
+        final List<MemberAddress> addresses = MemberAddresses.local(configuration, assembly);
         GatewayDirectory.requireCount(directory, addresses.size());
         final List<Integer> ids = IntStream.range(0, addresses.size()).boxed().toList();
         return new GatewayMembers(configuration, directory, terminal, addresses, ids);

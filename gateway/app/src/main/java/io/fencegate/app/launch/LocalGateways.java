@@ -6,7 +6,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
-import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.journal.Floor;
 import java.nio.file.Files;
@@ -40,6 +40,7 @@ public final class LocalGateways {
     private final List<Planned> planned = new ArrayList<>();
     private final Path directory;
     private final Terminal terminal;
+    private final Assembly assembly;
 
     /** A checked gateway; {@code members} is null for a single one. */
     private record Planned(Configuration configuration, Path directory, GatewayMembers members, Floor floor) {}
@@ -51,9 +52,15 @@ public final class LocalGateways {
      * @param directory its data directory
      * @param floor from the operator, for every partition
      * @param terminal for notices
+     * @param assembly releases the ports that this reserves, and closes the gateways
      */
     public LocalGateways(
-            final Configuration configuration, final Path directory, final Floor floor, final Terminal terminal) {
+            final Configuration configuration,
+            final Path directory,
+            final Floor floor,
+            final Terminal terminal,
+            final Assembly assembly) {
+        this.assembly = assembly;
         this.directory = directory;
         this.terminal = terminal;
         final int count = configuration.get(Settings.GATEWAY_PARTITIONS);
@@ -84,14 +91,13 @@ public final class LocalGateways {
      *
      * @param aeronDirectory of the system's media driver
      * @param keys of the seals, unless tokens are external
-     * @param assembly closes them
      * @return the channel for clients
      */
-    public String launch(final String aeronDirectory, final Optional<SealKeyFile> keys, final Assembly assembly) {
+    public String launch(final String aeronDirectory, final Optional<SealKeyFile> keys) {
         final StringJoiner channels = new StringJoiner(";");
         for (final Planned gateway : planned) {
             if (gateway.members() == null) {
-                channels.add(launchSingle(gateway, aeronDirectory, keys, assembly));
+                channels.add(launchSingle(gateway, aeronDirectory, keys));
             } else {
                 channels.add(gateway.members().launch(keys, gateway.floor(), assembly));
                 GatewayDirectory.mark(gateway.directory(), gateway.members().count());
@@ -103,11 +109,7 @@ public final class LocalGateways {
     }
 
     /** A media driver serves one gateway, so a partition gets its own and is reached over UDP. */
-    private String launchSingle(
-            final Planned gateway,
-            final String sharedDriver,
-            final Optional<SealKeyFile> keys,
-            final Assembly assembly) {
+    private String launchSingle(final Planned gateway, final String sharedDriver, final Optional<SealKeyFile> keys) {
         final Configuration configuration = gateway.configuration();
         final boolean isOnly = planned.size() == 1;
         final String driver = isOnly
@@ -126,18 +128,18 @@ public final class LocalGateways {
 
     private Planned plan(final Configuration configuration, final Path own, final Floor floor) {
         if (Settings.isReplicated(configuration)) {
-            final GatewayMembers members = GatewayMembers.all(configuration, own, terminal);
+            final GatewayMembers members = GatewayMembers.all(configuration, own, terminal, assembly);
             return new Planned(configuration, own, members, GatewayDirectory.floorOf(own, floor));
         }
         GatewayDirectory.requireSingle(own);
         return new Planned(configuration, own, null, Gateways.floorOf(configuration, own, floor));
     }
 
-    private static Configuration configurationOf(final Configuration system, final Partition partition) {
+    private Configuration configurationOf(final Configuration system, final Partition partition) {
         final Map<Setting<?>, String> values = new HashMap<>();
         values.put(Settings.GATEWAY_PARTITION, partition.toString());
         if (!Settings.isReplicated(system)) {
-            final int port = PortFinder.inARow(HOST, 2);
+            final int port = assembly.add(PortReservation.udp(HOST, 2)).first();
             values.put(Settings.GATEWAY_UDP_REQUESTS, HOST + ":" + port);
             values.put(Settings.GATEWAY_UDP_ANSWERS, HOST + ":" + (port + 1));
         }

@@ -7,6 +7,7 @@ import io.fencegate.app.config.Majority;
 import io.fencegate.app.config.Settings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortFinder;
+import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.replica.MemberConfig;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -19,7 +20,7 @@ import java.util.List;
 public final class MemberAddresses {
     private MemberAddresses() {}
 
-    /** Returns addresses on the loopback interface whose ports are free now. */
+    /** Returns loopback addresses with free ports, for members that run in other processes. */
     public static List<MemberAddress> free(final int count) {
         final List<MemberAddress> members = new ArrayList<>();
         while (members.size() < count) {
@@ -32,8 +33,8 @@ public final class MemberAddresses {
         return members;
     }
 
-    /** For all members in this process: as configured, or else free ports. */
-    static List<MemberAddress> local(final Configuration configuration) {
+    /** For all members in this process: as configured, or else on ports that the assembly keeps reserved. */
+    static List<MemberAddress> local(final Configuration configuration, final Assembly assembly) {
         final List<MemberAddress> members = configured(configuration);
         for (int id = 0; id < members.size(); id++) {
             requirePorts(
@@ -41,12 +42,16 @@ public final class MemberAddresses {
                     id,
                     "; this command runs every member here: unset gateway.members, or run `gateway --node` on each host");
         }
-        return members.isEmpty()
-                ? free(configuration
-                        .get(Settings.GATEWAY_NODES)
-                        .orElse(Majority.THREE)
-                        .count())
-                : members;
+        if (!members.isEmpty()) {
+            return members;
+        }
+        final int count =
+                configuration.get(Settings.GATEWAY_NODES).orElse(Majority.THREE).count();
+        while (members.size() < count) {
+            final PortReservation ports = assembly.add(PortReservation.udpAndLastTcp("localhost", MemberConfig.PORTS));
+            members.add(MemberConfig.address("localhost", ports.first()));
+        }
+        return members;
     }
 
     /** For one member in this process. */

@@ -7,10 +7,10 @@ import io.fencegate.app.cli.ServerLog;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
 import io.fencegate.app.config.Settings;
+import io.fencegate.cluster.config.PortReservation;
 import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.membership.Membership;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.IdleMode;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.sequencer.NodeStorage;
@@ -74,7 +74,7 @@ public final class Sequencers {
             final SealKey.Source keys,
             final Admission admission,
             final Assembly assembly) {
-        final List<MemberEndpoints> members = localMembers(configuration);
+        final List<MemberEndpoints> members = localMembers(configuration, assembly);
         final int nodes = members.size();
         if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
             throw new ConfigurationException(
@@ -177,7 +177,7 @@ public final class Sequencers {
     }
 
     /** Where the nodes of this process listen: as configured, or else on free loopback ports. */
-    private static List<MemberEndpoints> localMembers(final Configuration configuration) {
+    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Assembly assembly) {
         final List<MemberEndpoints> members = members(configuration);
         for (int node = 0; node < members.size(); node++) {
             requirePorts(
@@ -185,10 +185,15 @@ public final class Sequencers {
                     node,
                     "; this command runs every node here: unset sequencer.members, or run `sequencer --node` on each host");
         }
-        return members.isEmpty()
-                ? FreePorts.find(
-                        "localhost", configuration.get(Settings.SEQUENCER_NODES).count())
-                : members;
+        if (!members.isEmpty()) {
+            return members;
+        }
+        final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
+        final int first = assembly.add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
+                .first();
+        return IntStream.range(0, nodes)
+                .mapToObj(node -> MemberEndpoints.of("localhost", first + node * MemberEndpoints.PORTS))
+                .toList();
     }
 
     private static void awaitLeader(final SequencerCluster cluster, final Assembly assembly) {

@@ -89,7 +89,7 @@ public final class UpCommand extends RoleCommand {
         // 1. The folder is ours, and has a key.
         assembly.add(StateDirectory.claim(directory, "up"));
         final LocalGateways gateways =
-                new LocalGateways(configuration, directory, floor.floor(configuration), terminal());
+                new LocalGateways(configuration, directory, floor.floor(configuration), terminal(), assembly);
         final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(keys(configuration, directory));
 
@@ -109,7 +109,7 @@ public final class UpCommand extends RoleCommand {
         }
 
         // 4. What fences.
-        endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys, assembly));
+        endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys));
         pinning.map(Pinning::apply).ifPresent(terminal()::say);
 
         // 5. Now the others may come.

@@ -1,64 +1,37 @@
 package io.fencegate.cluster.config;
 
-import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.CloseHelper;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
- * Finds unused UDP ports below the usual ephemeral range. The ports are not reserved, so each process starts
- * its search at a different port to make collisions unlikely.
+ * Finds unused UDP ports for a caller that binds them by other means, such as a child process. No other Fencegate process
+ * picks the same ports, but another program can take them. A server in this process should use a {@link PortReservation}.
  *
  * <p>Thread-safe.
  */
 public final class PortFinder {
-    private static final int PORT_MIN = 12_000;
-    private static final int PORT_MAX = 32_000;
-    private static final int PORTS_PER_PROCESS = 125;
-    private static final AtomicLong NEXT =
-            new AtomicLong(ProcessHandle.current().pid() * PORTS_PER_PROCESS);
+    /** Callers do not return their ports, so the oldest claim expires. By then its ports are bound or no longer needed. */
+    private static final int CLAIMS_MAX = 24;
+
+    private static final Queue<PortReservation> CLAIMS = new ArrayDeque<>();
 
     private PortFinder() {}
 
     /**
-     * Free ports in a row.
+     * Finds consecutive free ports.
      *
-     * @param host to which they belong, of this machine
-     * @param count how many, from 1
-     * @return the first of them
-     * @throws IllegalStateException if there are none
+     * @param host a name or address of this machine
+     * @param count the number of ports, at least 1
+     * @return the first port
+     * @throws IllegalStateException if there are not enough free ports
      */
-    public static int inARow(final String host, final int count) {
-        try {
-            final InetAddress address = InetAddress.getByName(host);
-            for (int looked = 0; looked < PORT_MAX - PORT_MIN; looked += count) {
-                final int first = PORT_MIN + (int) (NEXT.getAndAdd(count) % (PORT_MAX - PORT_MIN - count));
-                if (areFree(address, first, count)) {
-                    return first;
-                }
-            }
-            throw new IllegalStateException("not enough free UDP ports: host=" + host + " wanted=" + count + " from="
-                    + PORT_MIN + " to=" + PORT_MAX);
-        } catch (final IOException e) {
-            throw new IllegalStateException("unknown host: host=" + host, e);
+    public static synchronized int inARow(final String host, final int count) {
+        final PortReservation claim = PortReservation.udp(host, count);
+        claim.unbindPorts();
+        CLAIMS.add(claim);
+        if (CLAIMS.size() > CLAIMS_MAX) {
+            CLAIMS.remove().close();
         }
-    }
-
-    private static boolean areFree(final InetAddress address, final int first, final int count) {
-        final List<DatagramSocket> held = new ArrayList<>();
-        try {
-            for (int port = first; port < first + count; port++) {
-                held.add(new DatagramSocket(new InetSocketAddress(address, port)));
-            }
-            return true;
-        } catch (final IOException used) {
-            return false;
-        } finally {
-            CloseHelper.closeAll(held);
-        }
+        return claim.first();
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.cluster.config.PortPlaceholder;
 import io.fencegate.core.grant.Partition;
 import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.UnfitMemberException;
@@ -74,6 +75,7 @@ public final class JournalServer implements AutoCloseable {
         try {
             socket = new ServerSocket();
             socket.setReuseAddress(true);
+            PortPlaceholder.beforeBind(PortPlaceholder.Protocol.TCP, address.getPort());
             socket.bind(new InetSocketAddress(address.getHostString(), address.getPort()));
             return socket;
         } catch (final IOException e) {
