@@ -43,7 +43,7 @@ final class ReplicatedScenario {
     private static final int START_ATTEMPTS = 3;
     private static final int STREAM_LENGTH = 100;
 
-    /** Writes that the client has been asked for and has not reported, so that it is busy when the leader dies. */
+    /** The number of writes that are queued at the client, so that it is busy when the leader is killed. */
     private static final int BACKLOG = 30;
 
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -125,7 +125,9 @@ final class ReplicatedScenario {
         }
     }
 
-    /** Another program can take a port before a member binds it. That member exits, and all start again on other ports. */
+    /**
+     * Another program can take a port before a member binds it. That member exits, and all start again on other ports.
+     */
     private List<Role> awaitMembers() {
         for (int attempt = 1; ; attempt++) {
             try {

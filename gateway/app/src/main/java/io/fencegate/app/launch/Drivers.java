@@ -18,19 +18,16 @@ import java.util.Optional;
 import org.agrona.IoUtil;
 
 /**
- * The media driver of a system.
+ * Launches media drivers for servers and client commands.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public final class Drivers {
     private Drivers() {}
 
     /**
-     * Where the driver of a system keeps its buffers. Aeron's own setting {@code aeron.dir} goes before ours.
-     *
-     * @param configuration that may name the shared-memory directory
-     * @param directory of the system
-     * @return the directory, which may be missing
+     * Returns the driver directory that belongs to a data directory; it may not exist. {@code aeron.dir} takes
+     * precedence over {@code memory.directory}.
      */
     public static Path directory(final Configuration configuration, final Path directory) {
         final String configured = System.getProperty(CommonContext.AERON_DIR_PROP_NAME);
@@ -40,15 +37,10 @@ public final class Drivers {
     }
 
     /**
-     * Starts the driver of a system, with Aeron's own settings. One driver runs in a system's folder: what a killed one
-     * left behind is removed.
+     * Starts a data directory's only driver, with Aeron's own settings. Files left by a killed driver are removed.
      *
-     * @param configuration that may name the shared-memory directory, and cores of the driver's threads
-     * @param directory of the system
-     * @param assembly that closes the driver
-     * @return the driver
-     * @throws CommandException USAGE if another driver lives there, or there is no space
-     * @throws ConfigurationException if a core is not there, or a thread that spins has none
+     * @throws CommandException USAGE if another driver is running there, or there is no space
+     * @throws ConfigurationException if a core is unavailable, or a spinning thread has none
      */
     public static MediaDriver launch(final Configuration configuration, final Path directory, final Assembly assembly) {
         final PinnedThreads threads = DriverThreads.of(configuration, Processors.ofMachine());
@@ -88,10 +80,8 @@ public final class Drivers {
     }
 
     /**
-     * Starts a driver for one command, in a folder of its own that goes with it, also where a signal ends the command.
+     * Starts an embedded driver for one command. Its directory is removed at exit, even after a signal.
      *
-     * @param configuration that may name the shared-memory directory
-     * @return the driver
      * @throws CommandException USAGE if there is no space
      */
     public static MediaDriver launchOwn(final Configuration configuration) {

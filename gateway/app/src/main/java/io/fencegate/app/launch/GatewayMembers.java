@@ -33,7 +33,7 @@ import org.slf4j.event.Level;
 /**
  * Starts the members of a replicated gateway: all of them in this process, or one.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public final class GatewayMembers {
     /** The heap that one session of a member takes at most, in bytes. */
@@ -70,9 +70,9 @@ public final class GatewayMembers {
     }
 
     /**
-     * Checks the settings and the directory for running all members here, and reserves their ports. Starts nothing.
+     * Validates the settings and the directory for running all members here, and reserves their ports. Starts nothing.
      *
-     * @throws CommandException USAGE if they do not fit
+     * @throws CommandException USAGE if the settings or the directory are invalid
      */
     public static GatewayMembers all(
             final Configuration configuration, final Path directory, final Terminal terminal, final Assembly assembly) {
@@ -83,9 +83,9 @@ public final class GatewayMembers {
     }
 
     /**
-     * Checks the settings and the directory for running one member here. Starts nothing.
+     * Validates the settings and the directory for running one member here. Starts nothing.
      *
-     * @throws CommandException USAGE if they do not fit
+     * @throws CommandException USAGE if they are invalid
      */
     public static GatewayMembers one(
             final Configuration configuration, final Path directory, final Terminal terminal, final int id) {
@@ -103,9 +103,8 @@ public final class GatewayMembers {
      *
      * @param keys the seal keys
      * @param floor the token floor, if member 0 has to create the journal
-     * @param assembly that closes the members
      * @return the gateway channel for clients
-     * @throws CommandException USAGE if a directory cannot be used, NOT_REACHABLE if all members run here and elect no
+     * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
      *     leader
      */
     public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Assembly assembly) {
@@ -186,7 +185,7 @@ public final class GatewayMembers {
         }
     }
 
-    /** Copying or recovering a journal takes as long as it takes, so the timeout runs only while none does. */
+    /** Copying or recovering a journal can take any time, so this times out only if no member makes progress. */
     private static void awaitLeader(final List<GatewayMember> members, final Assembly assembly) {
         final BooleanSupplier isUp = () -> members.stream().anyMatch(GatewayMember::isLeader)
                 && members.stream().allMatch(member -> member.state() == NodeState.READY);
@@ -217,7 +216,7 @@ public final class GatewayMembers {
         return true;
     }
 
-    /** Ends the process when a member fails, and prints its notices. */
+    /** Halts the process when a member fails, and logs the member's progress. */
     private record Listener(Assembly assembly) implements NodeListener {
         @Override
         public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {

@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * The gateways that {@code up} runs: one for each partition, single or replicated. With several, each partition has a data
- * directory of its own.
+ * The gateways that {@code up} runs: one for each partition, single or replicated. With several partitions, each has
+ * its own data directory.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public final class LocalGateways {
     private static final String HOST = "localhost";
     private static final String ORIGIN = "--partitions";
 
-    /** Settings whose one value cannot serve several gateways. */
+    /** Settings whose value cannot be shared by several gateways. */
     private static final List<Setting<?>> OF_ONE_GATEWAY = List.of(
             Settings.JOURNAL_DIRECTORY,
             Settings.GATEWAY_UDP_REQUESTS,
@@ -42,17 +42,15 @@ public final class LocalGateways {
     private final Terminal terminal;
     private final Assembly assembly;
 
-    /** A checked gateway; {@code members} is null for a single one. */
+    /** A validated gateway that is not launched yet; {@code members} is null for a single gateway. */
     private record Planned(Configuration configuration, Path directory, GatewayMembers members, Floor floor) {}
 
     /**
-     * Checks the settings and the directory. Call it before the sequencer starts. Starts nothing.
+     * Validates the settings and the data directory, and reserves ports. Starts nothing. Call it before the sequencer
+     * starts.
      *
-     * @param configuration of the system
-     * @param directory its data directory
-     * @param floor from the operator, for every partition
-     * @param terminal for notices
-     * @param assembly releases the ports that this reserves, and closes the gateways
+     * @param floor the operator's token floor, for every partition
+     * @param assembly releases the reserved ports, and closes the gateways
      */
     public LocalGateways(
             final Configuration configuration,
@@ -75,7 +73,7 @@ public final class LocalGateways {
         PartitionDirectories.mark(directory, count);
         for (int index = 0; index < count; index++) {
             final Path own = PartitionDirectories.of(directory, index);
-            // Each partition is checked as a system of its own, which would take a lost directory for a new one.
+            // Each partition is validated on its own, so a lost directory would otherwise look like a new one.
             if (!isNew && Files.notExists(own) && !floor.isTold()) {
                 throw new CommandException(
                         ExitCode.USAGE,
@@ -87,11 +85,10 @@ public final class LocalGateways {
     }
 
     /**
-     * Starts the gateways.
+     * Starts the gateways, and returns the channel for clients.
      *
-     * @param aeronDirectory of the system's media driver
-     * @param keys of the seals, unless tokens are external
-     * @return the channel for clients
+     * @param aeronDirectory the directory of the shared media driver
+     * @param keys the seal keys; empty if tokens are external
      */
     public String launch(final String aeronDirectory, final Optional<SealKeyFile> keys) {
         final StringJoiner channels = new StringJoiner(";");
@@ -144,7 +141,7 @@ public final class LocalGateways {
             values.put(Settings.GATEWAY_UDP_ANSWERS, HOST + ":" + (port + 1));
         }
         if (partition.index() > 0) {
-            // The first one has compiled the code for all.
+            // The first partition's warm-up compiles the code for all of them.
             values.put(Settings.GATEWAY_WARM_UP, "0");
         }
         return system.with(values, ORIGIN);

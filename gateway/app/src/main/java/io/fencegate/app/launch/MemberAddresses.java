@@ -33,7 +33,7 @@ public final class MemberAddresses {
         return members;
     }
 
-    /** For all members in this process: as configured, or else on ports that the assembly keeps reserved. */
+    /** Returns the addresses for running all members in this process: as configured, or else on reserved ports. */
     static List<MemberAddress> local(final Configuration configuration, final Assembly assembly) {
         final List<MemberAddress> members = configured(configuration);
         for (int id = 0; id < members.size(); id++) {
@@ -54,7 +54,7 @@ public final class MemberAddresses {
         return members;
     }
 
-    /** For one member in this process. */
+    /** Returns the configured addresses, after checking that this process can run member {@code id}. */
     static List<MemberAddress> deployed(final Configuration configuration, final int id) {
         final List<MemberAddress> members = configured(configuration);
         if (members.isEmpty()) {
@@ -102,7 +102,7 @@ public final class MemberAddresses {
         }
     }
 
-    /** Returns an empty text if all ports are free. */
+    /** Returns why a port cannot be bound, or an empty string if all are free. */
     private static String bindFailure(final MemberAddress member) {
         int port = member.ingressPort();
         try {

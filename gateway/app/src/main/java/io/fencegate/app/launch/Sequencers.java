@@ -45,9 +45,9 @@ import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /**
- * The sequencer of a system: all nodes in this process, or one of them.
+ * Launches a sequencer: all of its nodes in this process, or one of them.
  *
- * <p>The main thread.
+ * <p>Runs on the main thread.
  */
 public final class Sequencers {
     private static final long LEADER_TIMEOUT_MS = 60_000;
@@ -59,14 +59,11 @@ public final class Sequencers {
     /**
      * Starts every node and waits for a leader.
      *
-     * @param configuration that tells how many nodes
-     * @param directory of the sequencer; what it holds is carried on
-     * @param keys where the nodes find the keys of the seals
-     * @param admission whom it lets in
-     * @param assembly that closes the sequencer
-     * @return what clients connect to
-     * @throws CommandException USAGE if the directory belongs to another process or another number of nodes,
-     *     NOT_REACHABLE if no leader is found
+     * @param directory the sequencer's directory, whose existing state is recovered
+     * @param keys the seal keys
+     * @return the ingress endpoints for clients
+     * @throws CommandException USAGE if the directory is in use or has a different number of nodes; VIOLATION if a file
+     *     is damaged; NOT_REACHABLE if no leader is elected
      */
     public static String launch(
             final Configuration configuration,
@@ -116,16 +113,14 @@ public final class Sequencers {
     }
 
     /**
-     * Starts one node of a deployed sequencer, and waits until it serves; the others run elsewhere.
+     * Starts one node of a sequencer whose other nodes run elsewhere, and waits until it is ready.
      *
-     * @param configuration that tells the members
-     * @param node number of this one, from 0
-     * @param directory of this node
-     * @param keys where the nodes find the keys of the seals
-     * @param admission whom it lets in
-     * @param assembly that closes the node
-     * @return what clients connect to
-     * @throws CommandException USAGE if the members are not told, or the directory belongs to another process
+     * @param node this node's index in {@code sequencer.members}
+     * @param directory the sequencer's directory, which contains the node's
+     * @param keys the seal keys
+     * @return the ingress endpoints for clients
+     * @throws CommandException USAGE if {@code sequencer.members} is not set or the directory is in use; VIOLATION if a
+     *     file is damaged
      */
     public static String launchNode(
             final Configuration configuration,
@@ -176,7 +171,7 @@ public final class Sequencers {
         }
     }
 
-    /** Where the nodes of this process listen: as configured, or else on free loopback ports. */
+    /** Returns the addresses of this process's nodes: as configured, or else on reserved loopback ports. */
     private static List<MemberEndpoints> localMembers(final Configuration configuration, final Assembly assembly) {
         final List<MemberEndpoints> members = members(configuration);
         for (int node = 0; node < members.size(); node++) {
@@ -257,7 +252,7 @@ public final class Sequencers {
                 configuration, Settings.SEQUENCER_CORES, NodeThread.LABELS, spinning, Processors.ofMachine());
     }
 
-    /** A node whose ports are not its own would start, and be alone for ever. */
+    /** A node that cannot bind its ports would start, but never join the others. */
     private static void requirePorts(final List<MemberEndpoints> members, final int node, final String advice) {
         if (members.isEmpty()) {
             throw new CommandException(
@@ -329,7 +324,7 @@ public final class Sequencers {
         }
     }
 
-    /** Ends the process when a node ends, and passes on what it waits for. */
+    /** Halts the process when a node stops, and logs the nodes' progress. */
     private static final class Nodes implements StopListener {
         @Override
         public void onStopped(final int member, final StopReason reason, final String fact, final Throwable cause) {

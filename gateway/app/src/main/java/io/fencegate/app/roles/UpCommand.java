@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code up}: the whole system in one process. */
+/** {@code fencegate up}: runs a media driver, a sequencer and the gateways in one process. */
 @Command(
         name = "up",
         description = {
@@ -59,11 +59,6 @@ public final class UpCommand extends RoleCommand {
     @Mixin
     private FloorOption floor;
 
-    /**
-     * The command.
-     *
-     * @param terminal that it talks to
-     */
     public UpCommand(final Terminal terminal) {
         super(terminal, "up");
     }
@@ -86,19 +81,19 @@ public final class UpCommand extends RoleCommand {
     @Override
     protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
         final Optional<Pinning> pinning = Pinning.of(configuration);
-        // 1. The folder is ours, and has a key.
+        // 1. Lock and validate the data directory, and find or create the seal key.
         assembly.add(StateDirectory.claim(directory, "up"));
         final LocalGateways gateways =
                 new LocalGateways(configuration, directory, floor.floor(configuration), terminal(), assembly);
         final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(keys(configuration, directory));
 
-        // 2. What moves the messages of the gateway and its clients.
+        // 2. Start the media driver of the gateway and its clients.
         final String aeronDirectory =
                 Drivers.launch(configuration, directory, assembly).aeronDirectoryName();
         final Endpoints endpoints = new Endpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
 
-        // 3. What grants, unless tokens come from elsewhere.
+        // 3. Start the sequencer, unless tokens are external.
         if (keys.isPresent()) {
             final Admission admission = Admissions.ofSequencer(configuration, terminal());
             endpoints.with(
@@ -108,11 +103,11 @@ public final class UpCommand extends RoleCommand {
             Admissions.announce(admission, terminal());
         }
 
-        // 4. What fences.
+        // 4. Start the gateways.
         endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys));
         pinning.map(Pinning::apply).ifPresent(terminal()::say);
 
-        // 5. Now the others may come.
+        // 5. Publish the endpoints, so that other commands can connect.
         if (isExternal) {
             endpoints.with(Settings.TOKENS_ISSUER, configuration.text(Settings.TOKENS_ISSUER));
         }
