@@ -11,15 +11,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A directory that the first release wrote, as {@code released/record} describes, opens whole. */
 class ReleasedDataTest {
+    @TempDir
     private Path directory;
 
     @Test
     void journalSnapshotLogTicketsKeyAndCredentialsStillWork() throws Exception {
-        try (Stage stage = Stage.open(null, "fencegate-released-")) {
-            directory = stage.directory();
+        try (Stage stage = Stage.open(directory, "unused")) {
             Programs.run("tar", "xzf", "released/data.tar.gz", "--no-same-owner", "-C", directory.toString());
             final Path users = directory.resolve("users");
             stage.startRole(

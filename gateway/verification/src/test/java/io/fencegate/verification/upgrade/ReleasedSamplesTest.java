@@ -21,12 +21,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What release ba6cda11 stored, as {@code released/ba6cda11/record-data} describes, opens whole and goes on working. */
 class ReleasedSamplesTest {
-    private final Stage stage = Stage.open(null, "fencegate-samples-");
-    private final Path directory = stage.directory();
+    @TempDir
+    private Path directory;
+
+    private Stage stage;
+
+    @BeforeEach
+    void openStage() {
+        stage = Stage.open(directory, "unused");
+    }
 
     @AfterEach
     void stop() {
