@@ -27,10 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("jdk")
 class JournalGarbageTest {
-    private static final int OPERATIONS = 1_000_000;
+    private static final boolean IS_FULL = Boolean.getBoolean("tests.full");
+    private static final int OPERATIONS = IS_FULL ? 1_000_000 : 125_000;
+    private static final int SEGMENT_LENGTH = (IS_FULL ? 32 : 4) << 20;
     private static final int ROUNDS_MAX = 4;
     private static final int FENCES = 20_000;
-    private static final int LOCATORS = 1 << 16;
+    private static final int LOCATORS = 1 << (IS_FULL ? 16 : 13);
 
     @TempDir
     Path directory;
@@ -47,7 +49,7 @@ class JournalGarbageTest {
 
     @Test
     void appendsAndReadsMakeNoGarbage() throws InterruptedException {
-        final JournalConfig config = new JournalConfig(directory, 32 << 20, 0, 1 << 20);
+        final JournalConfig config = new JournalConfig(directory, SEGMENT_LENGTH, 0, 1 << 20);
         try (Journal journal = Journal.open(config, new JournalRig());
                 StoredRecords stored = journal.openStored();
                 AgentRunner tending =

@@ -32,6 +32,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShortLivedNamesTest {
     private static final boolean IS_MILLION = Boolean.getBoolean("names.million");
     private static final int CAPACITY = IS_MILLION ? 65_536 : 256;
-    private static final int NAMES = IS_MILLION ? 1_000_000 : 2000;
+    private static final int NAMES = IS_MILLION ? 1_000_000 : Boolean.getBoolean("tests.full") ? 2000 : 800;
     private static final int OPENS_PENDING = 64;
     private static final Issuer ISSUER = Issuer.parse("etcd:test");
     private static final byte[] VALUE = "value".getBytes(StandardCharsets.UTF_8);
@@ -132,6 +134,7 @@ class ShortLivedNamesTest {
     private static void openAll(
             final FencegateClient client, final IntFunction<Grant> grants, final Consumer<FencedWriter> check) {
         final Deque<FencedWriter> pending = new ArrayDeque<>();
+        final IdleStrategy idle = new BackoffIdleStrategy();
         for (int number = 0; number < NAMES || !pending.isEmpty(); ) {
             if (number < NAMES && pending.size() < OPENS_PENDING) {
                 pending.add(client.openAsync(grants.apply(number++)));
@@ -139,8 +142,8 @@ class ShortLivedNamesTest {
                 try (FencedWriter writer = pending.remove()) {
                     check.accept(writer);
                 }
-            } else if (client.poll() == 0) {
-                Thread.yield();
+            } else {
+                idle.idle(client.poll());
             }
         }
     }

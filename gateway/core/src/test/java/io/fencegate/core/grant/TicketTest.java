@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tickets survive any name and any passing on, and what was cut or altered is recognised. */
 final class TicketTest {
+    private static final int MUTATIONS = Boolean.getBoolean("tests.full") ? 60_000 : 12_000;
     private static final Grant GRANT = new Grant("orders/shard-7", Token.of(1, 1), 255, 30_000, 0x0123456789abcdefL);
     private static final String TICKET =
             "fg1.orders/shard-7.1099511627777.00000000000000ff.30000.0123456789abcdef.476b9fd9";
@@ -70,7 +71,7 @@ final class TicketTest {
     void whateverIsDoneToATicketItIsRefusedOrTellsTheSameGrant() {
         final Random random = new Random(20261123);
         int refused = 0;
-        for (int i = 0; i < 60_000; i++) {
+        for (int i = 0; i < MUTATIONS; i++) {
             final Grant grant = randomGrant(random);
             final String mutated = mutate(Ticket.format(grant), random);
             try {
@@ -80,14 +81,14 @@ final class TicketTest {
                 assertFalse(expected.getMessage().isBlank());
             }
         }
-        assertTrue(refused > 40_000, "refused=" + refused);
+        assertTrue(refused > MUTATIONS * 2 / 3, "refused=" + refused);
     }
 
     @Test
     void whateverStandsInATicketWithARightCheckValueItIsRefusedOrIsWrittenJustSo() {
         final Random random = new Random(7);
         int taken = 0;
-        for (int i = 0; i < 60_000; i++) {
+        for (int i = 0; i < MUTATIONS; i++) {
             final String ticket = Ticket.format(randomGrant(random));
             final String mutated = mutate(ticket.substring(0, ticket.lastIndexOf('.')), random);
             final String checked = checked(mutated);
@@ -98,7 +99,7 @@ final class TicketTest {
                 assertFalse(expected.getMessage().isBlank());
             }
         }
-        assertTrue(taken > 5_000, "taken=" + taken);
+        assertTrue(taken > MUTATIONS / 12, "taken=" + taken);
     }
 
     @ParameterizedTest

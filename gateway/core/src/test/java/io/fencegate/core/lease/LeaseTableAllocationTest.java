@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("jdk")
 final class LeaseTableAllocationTest {
-    private static final int WARM_UP = 30_000;
-    private static final int COUNTED = 10_000;
+    private static final int COUNTED = Boolean.getBoolean("tests.full") ? 10_000 : 2_000;
+    private static final int WARM_UP = 3 * COUNTED;
     private static final int ROUNDS_MAX = 10;
     private static final int CLIENTS = 12;
     private static final int RESOURCES = 9;

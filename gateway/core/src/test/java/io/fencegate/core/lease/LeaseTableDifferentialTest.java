@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * snapshots. What is said keeps the safety of tokens and leases.
  */
 final class LeaseTableDifferentialTest {
-    private static final int STEPS = 120_000;
+    private static final int STEPS = Boolean.getBoolean("tests.full") ? 120_000 : 40_000;
     private static final int LIVES = 20;
     private static final CommandKind[] KINDS = {
         CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.ACQUIRE,

@@ -31,11 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** After warm-up the line makes no garbage: counted on its own thread, with everything real. */
 @Tag("jdk")
 class LineAllocationTest {
+    private static final boolean IS_FULL = Boolean.getBoolean("tests.full");
     private static final int PENDING_MAX = 200;
-    private static final int WRITES = 1_000_000;
-    private static final int OTHERS = 30_000;
+    private static final int WRITES = IS_FULL ? 1_000_000 : 250_000;
+    private static final int OTHERS = IS_FULL ? 30_000 : 10_000;
     private static final int OTHERS_OVER_UDP = 3_000;
-    private static final int WARM_UP = 100_000;
+    private static final int WARM_UP = IS_FULL ? 100_000 : 25_000;
     private static final int ROUNDS = 30;
     private static final int NAMES = 5_000;
     private static final byte[] NAME = "orders/1".getBytes(StandardCharsets.UTF_8);
@@ -123,7 +124,7 @@ class LineAllocationTest {
 
     private void launch() {
         // The line goes on in the next segment many times.
-        fixture.segmentLength = 16 << 20;
+        fixture.segmentLength = (IS_FULL ? 16 : 4) << 20;
         fixture.limits = new SessionLimits(4, 256, 30_000_000_000L, 10_000_000_000L, 2);
         // So every name is held to a prefix.
         fixture.credentials = WireLogin.BOOK;

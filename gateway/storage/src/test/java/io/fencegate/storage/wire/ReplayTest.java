@@ -27,6 +27,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -227,7 +229,9 @@ class ReplayTest {
                 // More than fits its log: it stands still, the others go on.
                 assertEquals(1_001, replay("orders", 0, 0, 0).size());
                 long sequence = 1_000;
+                final IdleStrategy idle = new BackoffIdleStrategy();
                 while (replays() > 0) {
+                    idle.idle();
                     sequence++;
                     assertEquals(
                             "WriteAccepted ACCEPTED",

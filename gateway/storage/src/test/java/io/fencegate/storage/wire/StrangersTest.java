@@ -31,6 +31,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -392,7 +394,9 @@ class StrangersTest {
             assertTrue(claimed.requests.tryClaim(100, neverCommitted) > 0);
             claimed.sendRead("behind the claim");
             long sequence = 0;
+            final IdleStrategy idle = new BackoffIdleStrategy();
             while (half.requests.isConnected() || claimed.requests.isConnected()) {
+                idle.idle();
                 sequence++;
                 assertEquals(
                         "WriteAccepted ACCEPTED",

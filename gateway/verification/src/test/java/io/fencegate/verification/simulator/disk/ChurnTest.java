@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Reclaiming and deleting keep S3, S4 and S5 through kills and power losses, and leave a journal that passes an audit. */
 class ChurnTest {
-    private static final int SEEDS = TestForm.IS_FULL ? 50_000 : 2000;
+    private static final int SEEDS = TestForm.IS_FULL ? 50_000 : 500;
 
     @Test
     @Timeout(900)
