@@ -13,6 +13,11 @@
     <name>Fencegate :: app</name>
     <description>The command line and server launcher</description>
 
+    <properties>
+        <!-- One more than elsewhere: little is tested beside this module, and its tests often wait for a server. -->
+        <test.forks>3</test.forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>
@@ -83,6 +88,14 @@
 
     <build>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- This starts the longest classes first, so that all JVMs end at about the same time. -->
+                    <runOrder>reversealphabetical</runOrder>
+                </configuration>
+            </plugin>
             <plugin>
                 <!-- Beside the libraries, so that target/lib is the whole class path, as lib/ is in a distribution. -->
                 <groupId>org.apache.maven.plugins</groupId>

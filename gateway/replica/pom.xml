@@ -13,6 +13,11 @@
     <name>Fencegate :: replica</name>
     <description>A member of a replicated gateway</description>
 
+    <properties>
+        <!-- One more than elsewhere: these tests mostly wait for elections, and the next module waits for them. -->
+        <test.forks>3</test.forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.fencegate</groupId>
