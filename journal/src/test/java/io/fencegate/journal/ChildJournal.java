@@ -2,10 +2,10 @@ package io.fencegate.journal;
 
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,12 +96,7 @@ final class ChildJournal {
 
     /** Runs a class as this JVM would. */
     static List<String> command(final Class<?> main, final String... arguments) {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(argument -> !argument.startsWith("-javaagent") && !argument.startsWith("-Xmx"))
-                .forEach(command::add);
-        command.addAll(List.of("-Xmx128m", "-cp", System.getProperty("java.class.path"), main.getName()));
+        final List<String> command = Jvm.command(main, "-Xmx128m");
         command.addAll(List.of(arguments));
         return command;
     }

@@ -74,7 +74,7 @@ final class DeployedNodes implements AutoCloseable {
     /** The node that leads, once there is one; one that stands still does not count. */
     int leader() {
         final int[] leader = {-1};
-        Await.until(
+        Await.slowlyUntil(
                 () -> {
                     leader[0] = status().entrySet().stream()
                             .filter(node -> node.getKey() != stopped && isLeader(node.getValue()))
@@ -102,7 +102,7 @@ final class DeployedNodes implements AutoCloseable {
     boolean resume(final int node) {
         final ChildProcess process = nodes.get(node).process();
         process.resume();
-        Await.until(
+        Await.slowlyUntil(
                 () -> !process.isAlive() || !isLeader(status().getOrDefault(node, Map.of())),
                 () -> "it still leads: " + status());
         stopped = -1;
@@ -145,7 +145,7 @@ final class DeployedNodes implements AutoCloseable {
 
     private void awaitCaughtUp(final int node) {
         final long committed = Long.parseLong(status().get(leader()).get("positionCommitted"));
-        Await.until(
+        Await.slowlyUntil(
                 () -> {
                     final Map<String, String> own = status().getOrDefault(node, Map.of());
                     return "CLOSED".equals(own.get("election"))

@@ -81,7 +81,6 @@ class FileStoreTest {
 
         try (Spawned put = Spawned.startUnder(
                 List.of("sh", "-c", "exec \"$@\" \"$(printf \"$0\")\"", argumentByte),
-                System.getProperty("java.class.path"),
                 directory,
                 Map.of("JDK_JAVA_OPTIONS", UserCommand.JVM_FLAG),
                 arguments("put", "--token", "1", "--", "sh", "-c", program))) {
@@ -137,7 +136,6 @@ class FileStoreTest {
 
         try (Spawned puts = Spawned.startUnder(
                 List.of("unshare", "-m", "sh", "-c", script, point),
-                System.getProperty("java.class.path"),
                 directory,
                 Map.of("XDG_STATE_HOME", directory.toString()),
                 "file",

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fencegate.testsupport.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,11 +62,7 @@ final class FirewalledNetwork implements AutoCloseable {
     Command start(final List<String> args) throws IOException {
         final List<String> command =
                 new ArrayList<>(List.of("nsenter", "--net", "--target", Long.toString(holder.pid())));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> !flag.startsWith("-javaagent") && !flag.startsWith("-agent"))
-                .forEach(command::add);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Fencegate.class.getName()));
+        command.addAll(FencegateJvm.command());
         command.addAll(args);
         final Path log = Files.createTempFile(directory, "command", ".log");
         final Process process = new ProcessBuilder(command)

@@ -46,11 +46,11 @@ class HealthTest {
 
             gateway.signal("STOP");
             try {
-                Await.until(() -> run("health").exitCode() == 3, () -> "a paused gateway stays ready");
+                Await.slowlyUntil(() -> run("health").exitCode() == 3, () -> "a paused gateway stays ready");
             } finally {
                 gateway.signal("CONT");
             }
-            Await.until(() -> run("health").exitCode() == 0, () -> "a resumed gateway stays gone");
+            Await.slowlyUntil(() -> run("health").exitCode() == 0, () -> "a resumed gateway stays gone");
             gateway.kill();
             gateway.awaitExit();
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ class HostsTest {
                 Stream.of("--dir", directory.resolve("system").toString());
         return Spawned.startUnder(
                 wrapper,
-                classPath,
+                Jvm.command(classPath, Fencegate.class, List.of()),
                 directory,
                 Map.of(),
                 Stream.concat(Stream.of(args), system).toArray(String[]::new));

@@ -89,7 +89,11 @@ class PartitionsTest {
         final String dir = directory.resolve("system").toString();
         assertRefused("partitions=2 asked=1", "up", "--dir", dir);
         assertRefused("partitions=2 asked=3", "up", "--dir", dir, "--partitions", "3");
-        assertRefused("belongs to partition 1/2", "up", "--dir", dir + "/partition1", "--nodes", "1");
+        // This one has started a driver and a sequencer when it is refused.
+        try (Spawned refused = Spawned.start(directory, "up", "--dir", dir + "/partition1", "--nodes", "1")) {
+            assertEquals(2, refused.awaitExit(), refused.err());
+            assertTrue(refused.err().contains("belongs to partition 1/2"), refused.err());
+        }
         IoUtil.delete(Path.of(dir, "partition0").toFile(), false);
         assertRefused("directory is missing", "up", "--dir", dir, "--partitions", "2");
     }
@@ -167,11 +171,10 @@ class PartitionsTest {
         return up;
     }
 
-    private void assertRefused(final String message, final String... args) throws IOException, InterruptedException {
-        try (Spawned refused = Spawned.start(directory, args)) {
-            assertEquals(2, refused.awaitExit(), refused.err());
-            assertTrue(refused.err().contains(message), refused.err());
-        }
+    private static void assertRefused(final String message, final String... args) {
+        final InProcess refused = InProcess.run(args);
+        assertEquals(2, refused.exitCode(), refused.err());
+        assertTrue(refused.err().contains(message), refused.err());
     }
 
     private static void assertWrongPartition(final Executable call) {

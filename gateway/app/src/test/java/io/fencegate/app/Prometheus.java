@@ -47,7 +47,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     void await(final String query) {
-        Await.until(() -> has(query), () -> "no result for " + query + ", see file=" + log);
+        Await.slowlyUntil(() -> has(query), () -> "no result for " + query + ", see file=" + log);
     }
 
     /** Whether a query has a result; false while the server starts. */

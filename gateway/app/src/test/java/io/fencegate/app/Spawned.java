@@ -6,7 +6,6 @@ import io.fencegate.testsupport.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,25 +34,26 @@ final class Spawned implements AutoCloseable {
 
     static Spawned start(final Path directory, final Map<String, String> variables, final String... args)
             throws IOException {
-        return startUnder(List.of(), System.getProperty("java.class.path"), directory, variables, args);
+        return startUnder(List.of(), directory, variables, args);
     }
 
-    /** Starts the JVM through a wrapper that execs it, such as setpriv. */
+    /** Starts the JVM through a wrapper that execs it, such as a shell. */
+    static Spawned startUnder(
+            final List<String> wrapper, final Path directory, final Map<String, String> variables, final String... args)
+            throws IOException {
+        return startUnder(wrapper, FencegateJvm.command(), directory, variables, args);
+    }
+
+    /** Like the other form, with another command line for the JVM. */
     static Spawned startUnder(
             final List<String> wrapper,
-            final String classPath,
+            final List<String> jvm,
             final Path directory,
             final Map<String, String> variables,
             final String... args)
             throws IOException {
         final List<String> command = new ArrayList<>(wrapper);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        for (final String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-            if (!flag.startsWith("-javaagent") && !flag.startsWith("-agent")) {
-                command.add(flag);
-            }
-        }
-        command.addAll(List.of("-cp", classPath, Fencegate.class.getName()));
+        command.addAll(jvm);
         command.addAll(List.of(args));
         final Path err = Files.createTempFile(directory, "err", ".log");
         final ProcessBuilder builder = new ProcessBuilder(command).redirectError(err.toFile());
@@ -101,7 +101,8 @@ final class Spawned implements AutoCloseable {
 
     /** Waits until it has said something on standard error. */
     void awaitErr(final String text) {
-        Await.until(() -> err().contains(text), () -> "never said on standard error, see file=" + err + ": " + text);
+        Await.slowlyUntil(
+                () -> err().contains(text), () -> "never said on standard error, see file=" + err + ": " + text);
     }
 
     /** kill -9. */

@@ -68,13 +68,7 @@ class UnicodeNamesTest {
     void aNameThatIsNotUtf8IsRefused() throws Exception {
         final List<String> appendingLatin1 = List.of("sh", "-c", "exec \"$@\" \"$(printf 'caf\\351')\"", "sh");
         try (Spawned read = Spawned.startUnder(
-                appendingLatin1,
-                System.getProperty("java.class.path"),
-                directory,
-                Map.of("LC_ALL", "C.UTF-8"),
-                "read",
-                "--dir",
-                directory.toString())) {
+                appendingLatin1, directory, Map.of("LC_ALL", "C.UTF-8"), "read", "--dir", directory.toString())) {
             assertEquals(2, read.awaitExit(), read.err());
             assertTrue(read.err().contains("invalid resource name"), read.err());
         }

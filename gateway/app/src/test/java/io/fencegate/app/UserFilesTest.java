@@ -85,8 +85,7 @@ class UserFilesTest {
                 + " sequencer.credentials 7 gateway.credentials 7 seal.key 8)";
         final List<String> bash = List.of("bash", "-c", script, dir);
 
-        try (Spawned up = Spawned.startUnder(
-                bash, System.getProperty("java.class.path"), directory, Map.of(), "up", "--nodes=1", "--dir", dir)) {
+        try (Spawned up = Spawned.startUnder(bash, directory, Map.of(), "up", "--nodes=1", "--dir", dir)) {
             assertTrue(String.valueOf(up.line()).startsWith("READY"), up.err());
             final String login = "--credentials=" + dir + "/login";
             final String ticket = InProcess.run("acquire", "orders", "--ttl=1h", "--dir", dir, login)

@@ -9,6 +9,7 @@ import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.FencegateConnection;
+import io.fencegate.testsupport.Jvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,11 +40,7 @@ class EmbeddedFencegateTest {
 
     @Test
     void everyEntryPointNamesAMissingFlag() throws Exception {
-        final Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WithoutFlag.class.getName())
+        final Process process = new ProcessBuilder(Jvm.JAVA, "-cp", Jvm.CLASS_PATH, WithoutFlag.class.getName())
                 .redirectErrorStream(true)
                 .start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

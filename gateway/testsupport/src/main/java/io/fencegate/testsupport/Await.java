@@ -5,10 +5,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** Polls a condition on the calling thread, and throws {@link AssertionError} if it is not met within a minute. */
 public final class Await {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long SLOW_POLL_MS = 50;
 
     private Await() {}
 
@@ -28,14 +30,12 @@ public final class Await {
 
     /** Calls {@code details} only on timeout, for the failure message. */
     public static void until(final Condition condition, final Supplier<String> details) {
-        final IdleStrategy idle = new BackoffIdleStrategy();
-        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
-        while (!holds(condition)) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("timed out: " + details.get());
-            }
-            idle.idle();
-        }
+        poll(condition, details, new BackoffIdleStrategy());
+    }
+
+    /** Like {@link #until(Condition, Supplier)}, for a costly condition such as a command or an HTTP request. */
+    public static void slowlyUntil(final Condition condition, final Supplier<String> details) {
+        poll(condition, details, new SleepingMillisIdleStrategy(SLOW_POLL_MS));
     }
 
     /** Returns the first value of {@code source} that is not null. */
@@ -48,6 +48,16 @@ public final class Await {
                 },
                 details);
         return value.get();
+    }
+
+    private static void poll(final Condition condition, final Supplier<String> details, final IdleStrategy idle) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        while (!holds(condition)) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError("timed out: " + details.get());
+            }
+            idle.idle();
+        }
     }
 
     private static boolean holds(final Condition condition) {

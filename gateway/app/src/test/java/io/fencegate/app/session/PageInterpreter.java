@@ -2,13 +2,13 @@ package io.fencegate.app.session;
 
 import io.fencegate.app.CtrlC;
 import io.fencegate.app.Fencegate;
+import io.fencegate.app.FencegateJvm;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.testsupport.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ final class PageInterpreter implements AutoCloseable {
     PageInterpreter(final Path directory) throws IOException {
         this.directory = directory;
         final Path program = Files.createDirectories(directory.resolve("bin")).resolve("fencegate");
-        Files.writeString(program, "#!/bin/sh\nexec " + String.join(" ", java()) + " \"$@\"\n");
+        Files.writeString(program, "#!/bin/sh\nexec " + String.join(" ", FencegateJvm.command()) + " \"$@\"\n");
         if (!program.toFile().setExecutable(true)) {
             throw new IOException("not executable: " + program);
         }
@@ -83,7 +83,7 @@ final class PageInterpreter implements AutoCloseable {
 
     /** What a command that goes on has printed by now, once it has printed so many lines, without its end. */
     List<String> printedBy(final String line, final int count) throws IOException {
-        Await.until(
+        Await.slowlyUntil(
                 () -> Prints.lasting(text(line)).size() >= count,
                 () -> "fewer lines than " + count + ": " + line + ", see file=" + outputs.get(line));
         return Prints.lasting(text(line));
@@ -148,7 +148,7 @@ final class PageInterpreter implements AutoCloseable {
 
     private String awaited(final String line, final String word) throws IOException {
         final Process process = lasting.get(line);
-        Await.until(
+        Await.slowlyUntil(
                 () -> hasPrinted(line, word) || !process.isAlive(),
                 () -> "gets neither ready nor to its end: " + line + ", see file=" + outputs.get(line));
         if (!hasPrinted(line, word)) {
@@ -166,7 +166,7 @@ final class PageInterpreter implements AutoCloseable {
     }
 
     private ProcessBuilder builder(final List<String> words) {
-        final List<String> command = new ArrayList<>(java());
+        final List<String> command = FencegateJvm.command();
         command.addAll(words.subList(1, words.size()));
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(environment());
@@ -198,18 +198,5 @@ final class PageInterpreter implements AutoCloseable {
 
     private String shown(final String text) {
         return text.replace(directory.toString(), HOME);
-    }
-
-    private static List<String> java() {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        for (final String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-            if (!flag.startsWith("-javaagent") && !flag.startsWith("-agent")) {
-                command.add(flag);
-            }
-        }
-        command.addAll(List.of(
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Fencegate.class.getName()));
-        return command;
     }
 }

@@ -34,7 +34,8 @@ class ReplicationPageTest {
             }
 
             final String digest = "fencegate journal digest" + DIR;
-            Await.until(() -> count(shell.run(digest), "positionFirst=1 positionLast=5 ") == 3, () -> "members lag");
+            Await.slowlyUntil(
+                    () -> count(shell.run(digest), "positionFirst=1 positionLast=5 ") == 3, () -> "members lag");
             assertEquals(
                     1,
                     shell.run(digest)

@@ -1,6 +1,7 @@
 package io.fencegate.storage.wire;
 
 import io.aeron.driver.MediaDriver;
+import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,10 +19,10 @@ record DriverProcess(Process process, String aeronDirectory) implements AutoClos
         final String other = System.getProperty("aeronmd");
         final List<String> command = new ArrayList<>();
         if (other == null) {
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            command.add(Jvm.JAVA);
             command.addAll(
                     List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", "-XX:TieredStopAtLevel=1"));
-            command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+            command.addAll(List.of("-cp", Jvm.CLASS_PATH));
             options(directory).forEach((name, value) -> command.add("-D" + name + "=" + value));
             command.add(MediaDriver.class.getName());
         } else {

@@ -9,6 +9,7 @@ import io.fencegate.client.error.NotReachableException;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testkit.FencegateExtension;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.Jvm;
 import java.io.File;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
@@ -74,13 +75,13 @@ class HostProcessTest {
     private void run(final Class<?> main, final String url, final String... flags) throws Exception {
         final Path output = directory.resolve("output");
         final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Jvm.JAVA,
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Daeron.dir=" + directory.resolve("aeron"),
                 "-cp",
-                System.getProperty("java.class.path")));
+                Jvm.CLASS_PATH));
         command.addAll(List.of(flags));
         command.addAll(List.of(main.getName(), url));
         final Process process = new ProcessBuilder(command)
@@ -175,7 +176,7 @@ class HostProcessTest {
 
         private static Reference<ClassLoader> deploy(final String url) throws Exception {
             final List<URL> path = new ArrayList<>();
-            for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            for (final String entry : Jvm.CLASS_PATH.split(File.pathSeparator)) {
                 path.add(Path.of(entry).toUri().toURL());
             }
             try (URLClassLoader loader =

@@ -12,6 +12,7 @@ import io.fencegate.cluster.membership.MemberStatusFuzz;
 import io.fencegate.storage.admission.LoginFuzz;
 import io.fencegate.storage.line.RequestFuzz;
 import io.fencegate.storage.replay.ReplayRequestFuzz;
+import io.fencegate.testsupport.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,10 +91,10 @@ class FuzzTest {
             Files.write(found.resolve(Integer.toString(number++)), find);
         }
         final Process jazzer = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Jvm.JAVA,
                         "@../../tuning/jvm/required.args",
                         "-cp",
-                        System.getProperty("java.class.path"),
+                        Jvm.CLASS_PATH,
                         "com.code_intelligence.jazzer.Jazzer",
                         "--target_class=" + target.getName(),
                         "--instrumentation_includes=io.fencegate.**",

@@ -1,5 +1,6 @@
 package io.fencegate.verification.model;
 
+import io.fencegate.testsupport.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -83,7 +84,7 @@ final class Tlc {
         stayAtHome();
         final Path output = directory.resolve("out.txt");
         final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Jvm.JAVA);
         command.addAll(jvmArguments);
         command.add("-Djava.io.tmpdir=" + temporary);
         command.add("-Duser.home=" + directory);

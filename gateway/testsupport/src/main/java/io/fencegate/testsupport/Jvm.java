@@ -1,0 +1,39 @@
+package io.fencegate.testsupport;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the command lines of child JVMs. */
+public final class Jvm {
+    /** The {@code java} program of this JVM. */
+    public static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    /** The class path of this JVM. */
+    public static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    private Jvm() {}
+
+    /** Returns a modifiable command that runs {@code main} with this JVM's class path and flags, and then the given flags. */
+    public static List<String> command(final Class<?> main, final String... flags) {
+        return command(CLASS_PATH, main, List.of(flags));
+    }
+
+    /** Like {@link #command(Class, String...)}, with another class path. */
+    public static List<String> command(final String classPath, final Class<?> main, final List<String> flags) {
+        final List<String> command = new ArrayList<>(List.of(JAVA));
+        command.addAll(flags());
+        command.addAll(flags);
+        command.addAll(List.of("-cp", classPath, main.getName()));
+        return command;
+    }
+
+    /** Returns this JVM's flags without its agents: a debugger belongs to one process. */
+    private static List<String> flags() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> !flag.startsWith("-javaagent") && !flag.startsWith("-agent"))
+                .toList();
+    }
+}
