@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.core.grant.Grant;
 
@@ -22,7 +23,7 @@ public final class FencePin {
      * @param grant the grant whose fence is kept
      */
     public FencePin(final FencegateClient client, final Grant grant) {
-        this.link = client.gateway(grant.resource());
+        this.link = client.gatewayLink(grant.resource());
         this.token = grant.token();
     }
 
@@ -30,7 +31,7 @@ public final class FencePin {
     public void poll() {
         final boolean isOutermost = link.thread().enter();
         try {
-            link.ask(true);
+            link.requestSession(true);
             final GatewaySession session = link.session();
             if (session != null && session != pinnedIn && session.offerPin(token)) {
                 pinnedIn = session;

@@ -1,13 +1,15 @@
 package io.fencegate.client;
 
 import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.link.ClientThread;
-import io.fencegate.client.session.writer.Deletion;
 import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
+import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
@@ -46,20 +48,35 @@ public final class FencedWriter implements AutoCloseable {
     /** Offer result: the payload is longer than {@link #payloadLengthMax()}. */
     public static final long TOO_LARGE = OfferCode.TOO_LARGE;
 
-    private final WriterLink link;
+    private final GatewayLink gateway;
+    private final Grant grant;
+    private final WriterSession writer;
     private final WriteWindow window;
-    private final BlockingWrite blockingWrite;
-    private final GatewayCalls calls;
-    private final LifeTeller life;
+    private final BlockingWriter blocking;
+    private final LifecycleReporter lifecycle;
     private final ClientThread thread;
 
-    FencedWriter(final WriterLink link) {
-        this.link = link;
-        this.window = link.writer().window();
-        this.blockingWrite = new BlockingWrite(link);
-        this.calls = new GatewayCalls(link.gateway());
-        this.life = new LifeTeller(link.writer().life());
-        this.thread = link.gateway().thread();
+    /** Starts to open the grant's resource. */
+    FencedWriter(final GatewayLink gateway, final Grant grant, final ClientConfig config) {
+        final WriterConfig settings = config.writer();
+        this.gateway = gateway;
+        this.window = new WriteWindow(settings.writesMax(), settings.retransmitLength());
+        this.writer = gateway.open(grant, window, settings.writeTimeoutNs());
+        this.grant = grant;
+        this.blocking = new BlockingWriter(gateway, writer, config);
+        this.lifecycle = new LifecycleReporter(writer.life());
+        this.thread = gateway.thread();
+    }
+
+    /** Waits for the first open. After any exception the writer is closed, since no caller could close it. */
+    FencedWriter awaitOpen() {
+        try {
+            blocking.awaitOpen();
+            return this;
+        } catch (final RuntimeException | Error failure) {
+            gateway.close(writer, false);
+            throw failure;
+        }
     }
 
     /**
@@ -76,7 +93,9 @@ public final class FencedWriter implements AutoCloseable {
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isOutermost = thread.enter();
         try {
-            return blockingWrite.isUnderWay() ? BACK_PRESSURED : link.offer(buffer, offset, length);
+            return blocking.isWriting()
+                    ? BACK_PRESSURED
+                    : writer.offer(gateway.portForOffer(writer), buffer, offset, length);
         } finally {
             thread.exit(isOutermost);
         }
@@ -93,29 +112,29 @@ public final class FencedWriter implements AutoCloseable {
     public int poll(final WriteListener listener, final int limit) {
         thread.enterAlone();
         try {
-            if (link.isClosed()) {
+            if (isClosed()) {
                 return 0;
             }
-            final int received = link.gateway().pollResponses();
+            final int received = gateway.pollResponses();
             if (received == 0) {
-                return link.poll() + tell(listener, limit);
+                return gateway.poll(writer) + report(listener, limit);
             }
-            return received + tell(listener, limit) + link.poll();
+            return received + report(listener, limit) + gateway.poll(writer);
         } finally {
             thread.exit(true);
         }
     }
 
-    private int tell(final WriteListener listener, final int limit) {
-        int workCount = life.hasNews() ? life.tellChanges(listener) : 0;
+    private int report(final WriteListener listener, final int limit) {
+        int workCount = lifecycle.hasChanges() ? lifecycle.reportChanges(listener) : 0;
         for (int count = 0; count < limit && window.hasAnswer(); count++) {
-            tell(listener);
+            reportOldest(listener);
             workCount++;
         }
-        return window.hasAnswer() ? workCount : workCount + life.tellStop(listener);
+        return window.hasAnswer() ? workCount : workCount + lifecycle.reportStop(listener);
     }
 
-    private void tell(final WriteListener listener) {
+    private void reportOldest(final WriteListener listener) {
         final long sequence = window.sequence();
         final Verdict verdict = window.verdict();
         final WriteOutcome outcome = window.outcome();
@@ -168,7 +187,7 @@ public final class FencedWriter implements AutoCloseable {
     public Receipt write(final DirectBuffer buffer, final int offset, final int length) {
         thread.enterAlone();
         try {
-            return blockingWrite.write(buffer, offset, length);
+            return blocking.write(buffer, offset, length, false);
         } finally {
             thread.exit(true);
         }
@@ -182,7 +201,12 @@ public final class FencedWriter implements AutoCloseable {
      * @return the deletion's sequence and journal position
      */
     public Receipt delete() {
-        return write(Deletion.PAYLOAD, 0, 0);
+        thread.enterAlone();
+        try {
+            return blocking.write(null, 0, 0, true);
+        } finally {
+            thread.exit(true);
+        }
     }
 
     /**
@@ -191,7 +215,12 @@ public final class FencedWriter implements AutoCloseable {
      * @return what {@link #offer} returns
      */
     public long offerDeletion() {
-        return offer(Deletion.PAYLOAD, 0, 0);
+        final boolean isOutermost = thread.enter();
+        try {
+            return blocking.isWriting() ? BACK_PRESSURED : writer.offerDeletion(gateway.portForOffer(writer));
+        } finally {
+            thread.exit(isOutermost);
+        }
     }
 
     /**
@@ -207,7 +236,7 @@ public final class FencedWriter implements AutoCloseable {
     public void writeAll(final Iterator<? extends DirectBuffer> payloads, final Consumer<Receipt> receipts) {
         thread.enterAlone();
         try {
-            blockingWrite.writeAll(payloads, receipts);
+            blocking.writeAll(payloads, receipts);
         } finally {
             thread.exit(true);
         }
@@ -236,7 +265,7 @@ public final class FencedWriter implements AutoCloseable {
         checkNotClosed();
         thread.enterAlone();
         try {
-            return link.reopen();
+            return blocking.reopen();
         } finally {
             thread.exit(true);
         }
@@ -256,56 +285,60 @@ public final class FencedWriter implements AutoCloseable {
         checkNotClosed();
         thread.enterAlone();
         try {
-            return calls.read(link.writer());
+            return new PendingRead(gateway, resource()).await();
         } finally {
             thread.exit(true);
         }
     }
 
     private void checkNotClosed() {
-        if (link.isClosed()) {
+        if (isClosed()) {
             throw new IllegalStateException("The writer is closed: resource=" + resource() + ". Open a new one.");
         }
     }
 
+    private boolean isClosed() {
+        return writer.life().state() == WriterState.CLOSED;
+    }
+
     /** {@return the resource name} */
     public String resource() {
-        return link.grant().resource();
+        return grant.resource();
     }
 
     /** {@return the grant that this writer uses} */
     public Grant grant() {
-        return link.grant();
+        return grant;
     }
 
     /** {@return the resource's state at the latest open, or null before the first open completes} */
     public Opened opened() {
-        return link.writer().life().opened();
+        return writer.life().opened();
     }
 
     /** {@return this writer's state} */
     public WriterState state() {
-        return link.writer().life().state();
+        return writer.life().state();
     }
 
     /** {@return why this writer stopped, or null if it has not stopped} */
     public StopReason stopReason() {
-        return link.writer().life().stopReason();
+        return writer.life().stopReason();
     }
 
     /** {@return a new exception describing why this writer stopped, or null if it has not stopped} */
     public FencegateException stopCause() {
-        return link.stopCause();
+        return WriterErrors.stopCause(writer, gateway);
     }
 
     /** {@return whether there is a session with the gateway} */
     public boolean isConnected() {
-        return link.isConnected();
+        return !isClosed() && gateway.session() != null;
     }
 
     /** {@return the last acknowledged sequence, or 0 if there is none} */
     public long sequenceAcknowledged() {
-        return link.writer().sequenceAcknowledged();
+        return writer.sequenceAcknowledged();
     }
 
     /** {@return the number of offered writes whose outcome has not been reported} */
@@ -315,7 +348,7 @@ public final class FencedWriter implements AutoCloseable {
 
     /** {@return the gateway's maximum payload length, in bytes} */
     public int payloadLengthMax() {
-        return link.payloadLengthMax();
+        return gateway.payloadLengthMax();
     }
 
     /**
@@ -325,7 +358,7 @@ public final class FencedWriter implements AutoCloseable {
     public void abandon() {
         final boolean isOutermost = thread.enter();
         try {
-            link.writer().close();
+            gateway.close(writer, true);
         } finally {
             thread.exit(isOutermost);
         }
@@ -339,7 +372,7 @@ public final class FencedWriter implements AutoCloseable {
     public void close() {
         final boolean isOutermost = thread.enter();
         try {
-            link.close();
+            gateway.close(writer, false);
         } finally {
             thread.exit(isOutermost);
         }

@@ -1,6 +1,8 @@
 package io.fencegate.client;
 
 import io.fencegate.client.error.LoginRefusedException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.lease.AccessCalls;
 import io.fencegate.client.lease.Healer;
 import io.fencegate.client.lease.KeyCalls;
@@ -24,6 +26,8 @@ import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseState;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.grant.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -303,7 +307,7 @@ public final class FencegateClient implements AutoCloseable {
     public FencedWriter open(final Grant grant) {
         thread.enterAlone();
         try {
-            return new FencedWriter(WriterLink.open(gateway(grant.resource()), grant));
+            return new FencedWriter(gatewayLink(grant.resource()), grant, config).awaitOpen();
         } finally {
             thread.exit(true);
         }
@@ -331,7 +335,7 @@ public final class FencegateClient implements AutoCloseable {
     public FencedWriter openAsync(final Grant grant) {
         final boolean isOutermost = thread.enter();
         try {
-            return new FencedWriter(new WriterLink(gateway(grant.resource()), grant));
+            return new FencedWriter(gatewayLink(grant.resource()), grant, config);
         } finally {
             thread.exit(isOutermost);
         }
@@ -349,7 +353,11 @@ public final class FencegateClient implements AutoCloseable {
     public LastRecord read(final String resource) {
         thread.enterAlone();
         try {
-            return gateway(resource).calls().read(resource);
+            final GatewayLink gateway = gatewayLink(resource);
+            if (!ResourceName.isValid(resource)) {
+                throw new RefusedException(Verdict.MALFORMED, String.valueOf(resource), 0, ResourceName.RULE);
+            }
+            return new PendingRead(gateway, resource).await();
         } finally {
             thread.exit(true);
         }
@@ -362,7 +370,12 @@ public final class FencegateClient implements AutoCloseable {
      * @return the replay, which the caller polls and closes
      */
     public RecordReplay replay(final ReplayRange range) {
-        return gateway(range.resource()).replay(range, timer(() -> pollGateway() + pollLeases()));
+        final GatewayLink gateway = gatewayLink(range.resource());
+        final CallTimer timer = timer(() -> pollGateway() + pollLeases());
+        return new RecordReplay(
+                new RecordReplay.Place(
+                        gateway::aeronForReplay, gateway.address(), clientId(), config.times(), thread, timer),
+                range);
     }
 
     /**
@@ -436,7 +449,31 @@ public final class FencegateClient implements AutoCloseable {
         return gateways == null ? 0 : gateways.indexOf(resource);
     }
 
-    GatewayLink gateway(final String resource) {
+    /**
+     * Internal: gives the thread-safe API access to the lease engine.
+     *
+     * @return the sequencer calls
+     */
+    public LeaseCalls leaseCalls() {
+        return leases();
+    }
+
+    /**
+     * Internal: for callers that sleep between polls.
+     *
+     * @return whether requests wait for responses to earlier ones, so that a long sleep would lower the throughput
+     */
+    public boolean hasBacklog() {
+        return leases != null && leases.link().engine().hasBacklog() || gateways != null && gateways.hasBacklog();
+    }
+
+    /**
+     * Internal: gives the thread-safe API access to the writers of a resource's partition.
+     *
+     * @param resource the resource name
+     * @return the link to its gateway
+     */
+    public GatewayLink gatewayLink(final String resource) {
         if (isClosed || gateways == null) {
             throw new IllegalStateException(
                     isClosed ? "The client is closed." : "The client has no gateway. Use ClientConfig.withGateway.");

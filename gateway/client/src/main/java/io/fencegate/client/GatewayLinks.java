@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.gateway.GatewayPlace;
 import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
@@ -36,8 +37,9 @@ final class GatewayLinks implements AutoCloseable {
         links = new GatewayLink[channels.size()];
         for (int index = 0; index < links.length; index++) {
             final int own = index;
-            links[index] = new GatewayLink(
-                    config.withGateway(channels.get(index)), aeron, thread, timers.apply(() -> pollOthers(own)));
+            final GatewayLink.Settings settings = new GatewayLink.Settings(
+                    channels.get(index), config.login(), config.clientId(), config.label(), config.times());
+            links[index] = new GatewayLink(settings, aeron, thread, timers.apply(() -> pollOthers(own)));
         }
     }
 
@@ -75,6 +77,15 @@ final class GatewayLinks implements AutoCloseable {
             hasAll &= link.checkSession();
         }
         return hasAll;
+    }
+
+    boolean hasBacklog() {
+        for (final GatewayLink link : links) {
+            if (link.writers().hasBacklog()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     String noLeader() {

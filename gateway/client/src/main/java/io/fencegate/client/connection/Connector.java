@@ -7,7 +7,6 @@ import io.fencegate.client.FencegateClient;
 import io.fencegate.client.connection.address.HostLookup;
 import io.fencegate.client.connection.address.LocalEndpoints;
 import io.fencegate.client.connection.engine.ClientSource;
-import io.fencegate.client.connection.engine.WritePipeline;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.lease.PendingDescribe;
@@ -183,7 +182,6 @@ final class Connector implements ClientSource {
                 .withClientId(clientId)
                 .withGateway(gateway)
                 .withLogin(login)
-                .withWriter(WritePipeline.WRITER)
                 .withTimeouts(timeoutNs, Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS), timeoutNs / 2);
         if (needsSequencer) {
             config = config.withSequencer(
@@ -225,6 +223,11 @@ final class Connector implements ClientSource {
     @Override
     public boolean hasGateway() {
         return gateway != null;
+    }
+
+    @Override
+    public boolean hasSequencer() {
+        return needsSequencer;
     }
 
     @Override

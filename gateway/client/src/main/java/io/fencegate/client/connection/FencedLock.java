@@ -1,6 +1,5 @@
 package io.fencegate.client.connection;
 
-import io.fencegate.client.connection.engine.Callbacks;
 import io.fencegate.client.connection.engine.LockRequest;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
@@ -8,10 +7,8 @@ import io.fencegate.client.connection.engine.Tenure;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.codecs.text.NameText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -35,17 +32,16 @@ import java.util.function.Consumer;
  * <p>Thread-safe. Between the threads of one connection, an unlock happens-before the next lock.
  */
 public final class FencedLock implements Lock {
-    private final List<Consumer<? super LockLostException>> lossListeners = new CopyOnWriteArrayList<>();
     private final LockTable locks;
     private final Queries queries;
     private final String name;
-    private volatile LockRequest request;
+    private final LockRequest request;
 
     FencedLock(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
         this.locks = locks;
         this.queries = queries;
         this.name = name;
-        this.request = new LockRequest(name, ttl, true, false);
+        this.request = new LockRequest(name, ttl, true);
     }
 
     /**
@@ -74,12 +70,12 @@ public final class FencedLock implements Lock {
 
     @Override
     public void lock() {
-        onAcquired(locks.acquireUninterruptibly(request));
+        locks.acquireUninterruptibly(request);
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        onAcquired(locks.acquire(request, Long.MAX_VALUE));
+        locks.acquire(request, Long.MAX_VALUE);
     }
 
     /**
@@ -90,7 +86,7 @@ public final class FencedLock implements Lock {
      */
     @Override
     public boolean tryLock() {
-        return onAcquired(locks.tryAcquire(request));
+        return locks.tryAcquire(request) != null;
     }
 
     /**
@@ -100,7 +96,7 @@ public final class FencedLock implements Lock {
      */
     @Override
     public boolean tryLock(final long time, final TimeUnit unit) throws InterruptedException {
-        return onAcquired(locks.acquire(request, unit.toNanos(time)));
+        return locks.acquire(request, unit.toNanos(time)) != null;
     }
 
     /**
@@ -165,7 +161,7 @@ public final class FencedLock implements Lock {
      * @return this lock
      */
     public FencedLock onLost(final Consumer<? super LockLostException> listener) {
-        lossListeners.add(Objects.requireNonNull(listener, "listener"));
+        request.onLost(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
@@ -177,7 +173,7 @@ public final class FencedLock implements Lock {
      * @return this lock
      */
     public FencedLock throwOnOutage() {
-        request = new LockRequest(name, request.ttl(), true, true);
+        request.throwOnOutage();
         return this;
     }
 
@@ -189,17 +185,6 @@ public final class FencedLock implements Lock {
     @Override
     public String toString() {
         return "FencedLock[" + NameText.printable(name) + "]";
-    }
-
-    private boolean onAcquired(final Tenure tenure) {
-        if (tenure != null && tenure.holdCount() == 1) {
-            tenure.onLost(this::notifyLost);
-        }
-        return tenure != null;
-    }
-
-    private void notifyLost(final LockLostException loss) {
-        lossListeners.forEach(listener -> Callbacks.runGuarded(() -> listener.accept(loss)));
     }
 
     private Tenure tenure() {

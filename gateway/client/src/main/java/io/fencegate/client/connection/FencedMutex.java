@@ -28,7 +28,7 @@ public final class FencedMutex {
     FencedMutex(final LockTable locks, final Queries queries, final String name, final Duration ttl) {
         this.locks = locks;
         this.queries = queries;
-        this.request = new LockRequest(name, ttl, false, true);
+        this.request = new LockRequest(name, ttl, false).throwOnOutage();
     }
 
     /**

@@ -3,9 +3,9 @@ package io.fencegate.client.connection;
 import io.fencegate.client.LastRecord;
 import io.fencegate.client.Receipt;
 import io.fencegate.client.connection.engine.Holds;
+import io.fencegate.client.connection.engine.LockWriter;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
-import io.fencegate.client.connection.engine.WritePipeline;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
@@ -159,7 +159,7 @@ public final class HeldLock implements AutoCloseable {
         return tenure;
     }
 
-    private WritePipeline writes() {
+    private LockWriter writes() {
         tenure.checkUse(hold);
         return tenure.writes();
     }

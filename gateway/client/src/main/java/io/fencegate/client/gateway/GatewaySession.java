@@ -3,6 +3,7 @@ package io.fencegate.client.gateway;
 import io.aeron.Aeron;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
+import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.codecs.WireTemplates;
@@ -26,7 +27,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  *
  * <p>The client's thread. Nothing blocks; writes and their answers do not allocate.
  */
-public final class GatewaySession implements AutoCloseable {
+public final class GatewaySession implements SessionPort, AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long HELLO_CORRELATION_ID = 1;
 
@@ -169,6 +170,7 @@ public final class GatewaySession implements AutoCloseable {
      * @param length in bytes
      * @return false if nothing was sent
      */
+    @Override
     public boolean offerWrite(
             final int handle,
             final long token,
@@ -190,6 +192,7 @@ public final class GatewaySession implements AutoCloseable {
      * @param writer that is told the answer
      * @return the correlationId of its answer, or 0 if nothing was sent
      */
+    @Override
     public long offerOpen(final WriterSession writer) {
         if (!hasRoom()
                 || !flushCloses()
@@ -225,22 +228,32 @@ public final class GatewaySession implements AutoCloseable {
         return hasRoom() && onReadOffered(publisher.read(correlationId + 1, resource));
     }
 
-    /** Sends a read by handle if this session has one. @param writer of the resource to read @return false if nothing was sent */
+    /**
+     * Sends a read of a writer's resource. It reads by name, because a fenced writer's handle may have been reused.
+     *
+     * @return false if nothing was sent
+     * @deprecated use {@link #offerRead(String)}
+     */
+    @Deprecated
     public boolean offerRead(final WriterSession writer) {
-        // By name, because the handle of a fenced writer may have been given to another resource.
         return offerRead(writer.grant().resource());
     }
 
-    /**
-     * Tells the gateway that a closed writer's fence is no longer in use. It is sent when there is room.
-     *
-     * @param writer which may have been opened in this session
-     */
+    /** Tells the gateway, as soon as there is room, that a closed writer's fence is no longer in use. */
     public void onClosed(final WriterSession writer) {
-        final int handle = routes.handleOf(writer);
+        final int handle = dropRoute(writer);
         if (handle != WriterRoutes.NO_HANDLE) {
             close(handle, writer.grant().token());
         }
+    }
+
+    /** Stops routing responses to a closed writer, and returns its handle in this session, if it has one. */
+    int dropRoute(final WriterSession writer) {
+        final int handle = routes.handleOf(writer);
+        if (handle != WriterRoutes.NO_HANDLE) {
+            routes.onClosed(handle, writer);
+        }
+        return handle;
     }
 
     private void close(final int handle, final long token) {
@@ -284,6 +297,7 @@ public final class GatewaySession implements AutoCloseable {
     }
 
     /** Gives the session up. @param reason as {@code name=value} */
+    @Override
     public void lose(final String reason) {
         if (state != GatewaySessionState.LOST) {
             state = GatewaySessionState.LOST;
@@ -297,11 +311,13 @@ public final class GatewaySession implements AutoCloseable {
     }
 
     /** This session, as the client counts them. @return positive */
+    @Override
     public long number() {
         return number;
     }
 
     /** Who the gateway is. @return null before its Welcome */
+    @Override
     public GatewayIdentity identity() {
         return identity;
     }
@@ -347,16 +363,19 @@ public final class GatewaySession implements AutoCloseable {
     }
 
     /** Why the session was lost. @return empty if it was not */
+    @Override
     public String lossReason() {
         return lossReason;
     }
 
     /** The verdict that refused the Hello. @return null if none did */
+    @Override
     public Verdict refusal() {
         return refusal;
     }
 
     /** Longest payload that the gateway takes. @return in bytes */
+    @Override
     public int payloadLengthMax() {
         return payloadLengthMax;
     }
@@ -406,8 +425,11 @@ public final class GatewaySession implements AutoCloseable {
                 return;
             }
             routes.add(handle, writer);
-            if (writer.life().state() == WriterState.CLOSED && !isOpening(token)) {
-                close(handle, token);
+            if (writer.life().state() == WriterState.CLOSED) {
+                routes.onClosed(handle, writer);
+                if (!isOpening(token)) {
+                    close(handle, token);
+                }
             }
             writer.onOpened(
                     id,

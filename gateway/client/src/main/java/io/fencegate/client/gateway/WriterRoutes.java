@@ -7,45 +7,66 @@ import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Whose writes the answers of one session are for. A resource has one writer as a rule; where a newer grant was opened
- * in the same session, the older writer still hears its refusals.
+ * Finds the writer that a response of one session belongs to. A handle usually has one writer. If a newer grant is
+ * opened in the same session, the older writer still receives its refusals.
  *
- * <p>The client's thread; finding does not allocate.
+ * <p>Used on the client's thread. A look-up does not allocate.
  */
 final class WriterRoutes {
     static final int NO_HANDLE = -1;
 
     private final Int2ObjectHashMap<WriterSession> newestByHandle = new Int2ObjectHashMap<>();
-    private final List<Older> olders = new ArrayList<>();
+    private final List<Route> superseded = new ArrayList<>();
 
-    private record Older(int handle, WriterSession writer) {}
+    /** Closed writers that still expect responses. */
+    private final List<Route> draining = new ArrayList<>();
+
+    private record Route(int handle, WriterSession writer) {}
 
     void add(final int handle, final WriterSession writer) {
+        superseded.removeIf(route -> route.writer().isOver());
+        for (int i = draining.size() - 1; i >= 0; i--) {
+            if (removeIfOver(draining.get(i).handle(), draining.get(i).writer())) {
+                draining.remove(i);
+            }
+        }
         final WriterSession before = newestByHandle.put(handle, writer);
-        olders.removeIf(older -> older.writer().isOver());
-        newestByHandle.values().removeIf(other -> other != writer && other.isOver());
         if (before != null && before.grant().token() != writer.grant().token()) {
-            olders.add(new Older(handle, before));
+            superseded.add(new Route(handle, before));
         }
     }
 
-    /** The writer, or null. */
-    WriterSession find(final int handle, final long token) {
-        final WriterSession newest = newestByHandle.get(handle);
-        return newest != null && newest.grant().token() == token ? newest : findOlder(handle, token);
+    /** Drops the route of a closed writer once it expects no more responses. */
+    void onClosed(final int handle, final WriterSession writer) {
+        if (!removeIfOver(handle, writer)) {
+            draining.add(new Route(handle, writer));
+        }
     }
 
-    /** Handle of the resource that a writer has opened in this session; {@link #NO_HANDLE} if it has not. */
+    private boolean removeIfOver(final int handle, final WriterSession writer) {
+        if (writer.isOver() && newestByHandle.get(handle) == writer) {
+            newestByHandle.remove(handle);
+        }
+        return writer.isOver();
+    }
+
+    /** Returns the writer, or null. */
+    WriterSession find(final int handle, final long token) {
+        final WriterSession newest = newestByHandle.get(handle);
+        return newest != null && newest.grant().token() == token ? newest : findSuperseded(handle, token);
+    }
+
+    /** Returns the handle that a writer has opened in this session, or {@link #NO_HANDLE}. */
     int handleOf(final WriterSession writer) {
         final Opened opened = writer.life().opened();
         return opened != null && find(opened.handle(), writer.grant().token()) == writer ? opened.handle() : NO_HANDLE;
     }
 
-    private WriterSession findOlder(final int handle, final long token) {
-        for (int i = 0; i < olders.size(); i++) {
-            final Older older = olders.get(i);
-            if (older.handle() == handle && older.writer().grant().token() == token) {
-                return older.writer();
+    private WriterSession findSuperseded(final int handle, final long token) {
+        for (int i = 0; i < superseded.size(); i++) {
+            final Route route = superseded.get(i);
+            if (route.handle() == handle && route.writer().grant().token() == token) {
+                return route.writer();
             }
         }
         return null;

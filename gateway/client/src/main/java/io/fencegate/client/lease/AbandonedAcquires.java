@@ -1,26 +1,25 @@
 package io.fencegate.client.lease;
 
-import io.fencegate.client.session.lease.AcquireSession;
-import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.engine.LeaseMachine;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Releases leases that are granted after their blocking acquire has thrown, since no caller knows their ticket.
  *
- * <p>A holder that acquires again gets its own grant back, so a late grant may be a lease that is in use. It is released
- * only if it is known to be new, and no other acquire of the resource has been begun.
+ * <p>A holder that acquires again gets its own grant back, so a late grant may be a lease that is in use. It is
+ * released only if it is known to be new, and no other acquire of the resource has started.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 final class AbandonedAcquires {
     private final List<Entry> entries = new ArrayList<>();
-    private final LeaseEngine engine;
+
     private final boolean isSoleHolder;
     private long tokenHighest;
 
-    AbandonedAcquires(final LeaseEngine engine, final boolean isSoleHolder) {
-        this.engine = engine;
+    AbandonedAcquires(final boolean isSoleHolder) {
+
         this.isSoleHolder = isSoleHolder;
     }
 
@@ -33,21 +32,21 @@ final class AbandonedAcquires {
         return tokenHighest;
     }
 
-    void add(final PendingLease pending, final long tokenHighestBefore) {
-        entries.add(new Entry(pending, tokenHighestBefore));
+    void add(final LeaseMachine machine, final long tokenHighestBefore) {
+        entries.add(new Entry(machine, tokenHighestBefore));
     }
 
     /** A new acquire of a resource takes over whatever an abandoned one is granted. */
     void onAcquire(final String resource) {
         for (int i = entries.size() - 1; i >= 0; i--) {
-            if (entries.get(i).pending.resource().equals(resource)) {
-                engine.session().forget(entries.remove(i).release);
+            if (entries.get(i).machine.resource().equals(resource)) {
+                entries.remove(i).stopRelease();
             }
         }
     }
 
     boolean concerns(final String resource) {
-        return entries.stream().anyMatch(entry -> entry.pending.resource().equals(resource));
+        return entries.stream().anyMatch(entry -> entry.machine.resource().equals(resource));
     }
 
     boolean isEmpty() {
@@ -64,31 +63,31 @@ final class AbandonedAcquires {
 
     /** One acquire, and the release that follows it. */
     private final class Entry {
-        private final PendingLease pending;
+        private final LeaseMachine machine;
         private final long tokenHighestBefore;
-        private LeaseCommand release;
 
-        Entry(final PendingLease pending, final long tokenHighestBefore) {
-            this.pending = pending;
+        Entry(final LeaseMachine machine, final long tokenHighestBefore) {
+            this.machine = machine;
             this.tokenHighestBefore = tokenHighestBefore;
         }
 
         /** Returns true once nothing is left to do. */
         boolean settle() {
-            final AcquireSession acquire = pending.session();
-            if (release == null && acquire.state() == AcquireSession.State.GRANTED && isNew(acquire)) {
-                if (engine.session().isFull()) {
-                    return false;
-                }
-                release = LeaseCommand.release(engine.requestIds().next(), acquire.grant());
-                engine.begin(release);
+            if (machine.state() == LeaseMachine.State.GRANTED && isNew()) {
+                machine.release(machine.grant(), System.nanoTime());
             }
-            return release == null ? acquire.isDone() : release.isDone();
+            return !machine.isBusy();
         }
 
-        private boolean isNew(final AcquireSession acquire) {
-            return acquire.acquire().answer().wasQueued()
-                    || isSoleHolder && acquire.grant().token() > tokenHighestBefore;
+        void stopRelease() {
+            if (machine.state() == LeaseMachine.State.RELEASING) {
+                machine.stop();
+            }
+        }
+
+        private boolean isNew() {
+            return machine.command().answer().wasQueued()
+                    || isSoleHolder && machine.grant().token() > tokenHighestBefore;
         }
     }
 }

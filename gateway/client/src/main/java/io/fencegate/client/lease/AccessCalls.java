@@ -1,6 +1,7 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.core.access.AccessRule;
@@ -53,7 +54,7 @@ public final class AccessCalls {
             final int from = rules.size();
             answer = calls.call(requestId -> LeaseCommand.describeAccess(clientId, requestId, from));
             if (answer.verdict() != null) {
-                throw Outcomes.refusal("", 0, answer);
+                throw Refusals.of("", 0, answer);
             }
             if (revision >= 0 && answer.revision() != revision) {
                 return null;
@@ -102,7 +103,7 @@ public final class AccessCalls {
         final LeaseAnswer answer =
                 calls.call(requestId -> LeaseCommand.changeAccess(clientId, requestId, revision, isAllowed, rule));
         if (answer.verdict() != null) {
-            throw Outcomes.refusal(rule.prefix(), 0, answer);
+            throw Refusals.of(rule.prefix(), 0, answer);
         }
         return answer.revision();
     }

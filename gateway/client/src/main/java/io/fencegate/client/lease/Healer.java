@@ -2,7 +2,7 @@ package io.fencegate.client.lease;
 
 import io.fencegate.client.error.FencedException;
 import io.fencegate.client.error.LeaseRefusedException;
-import io.fencegate.client.session.heal.HealSession;
+import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
@@ -21,11 +21,11 @@ import io.fencegate.core.grant.Token;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class Healer {
-    private final LeaseEngine engine;
+    private final LeaseHandles handles;
     private final long clientId;
 
-    Healer(final LeaseEngine engine, final long clientId) {
-        this.engine = engine;
+    Healer(final LeaseHandles handles, final long clientId) {
+        this.handles = handles;
         this.clientId = clientId;
     }
 
@@ -43,13 +43,13 @@ public final class Healer {
      * @throws IllegalArgumentException if the refusal is for another grant or has no fence token
      */
     public Lease heal(final Grant grant, final FencedException refusal) {
-        engine.thread().enterAlone();
+        handles.thread().enterAlone();
         try {
             final PendingHeal pending = begin(grant, refusal);
-            engine.waits().heal(pending);
+            handles.waits().heal(pending);
             return pending.lease();
         } finally {
-            engine.thread().exit(true);
+            handles.thread().exit(true);
         }
     }
 
@@ -63,12 +63,12 @@ public final class Healer {
      * @throws IllegalStateException if too many heals are in progress
      */
     public PendingHeal offerHeal(final Grant grant, final FencedException refusal) {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            engine.checkCount(PendingHeal.class, LeaseEngine.HEALS_MAX);
+            handles.checkRoom(PendingHeal.class, LeaseHandles.HEALS_MAX);
             return begin(grant, refusal);
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
@@ -81,9 +81,7 @@ public final class Healer {
                             + refusal.getMessage());
         }
         final Fence fence = new Fence(refusal.fenceToken(), refusal.fenceClientId(), refusal.proof());
-        final PendingHeal pending = new PendingHeal(engine, new HealSession(grant, fence, engine.requestIds()));
-        engine.add(pending);
-        return pending;
+        return handles.add(new PendingHeal(handles, grant, fence));
     }
 
     /**
@@ -101,10 +99,10 @@ public final class Healer {
             throw new LeaseRefusedException(LeaseVerdict.MALFORMED, "", 0);
         }
         final LeaseCommand raise =
-                LeaseCommand.raiseFloor(clientId, engine.requestIds().next(), "", new Fence(token, 0, 0));
-        final LeaseAnswer answer = engine.call(raise);
+                LeaseCommand.raiseFloor(clientId, handles.nextRequestId(), "", new Fence(token, 0, 0));
+        final LeaseAnswer answer = handles.call(raise);
         if (answer.verdict() != LeaseVerdict.FLOOR_RAISED && answer.verdict() != LeaseVerdict.FLOOR_KEPT) {
-            throw Outcomes.refusal("", token, answer);
+            throw Refusals.of("", token, answer);
         }
         return new Floor(answer.verdict() == LeaseVerdict.FLOOR_RAISED, answer.termOffset());
     }

@@ -1,5 +1,6 @@
 package io.fencegate.client.lease;
 
+import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.client.session.lease.LeaseAnswer;
@@ -11,11 +12,11 @@ import io.fencegate.client.session.lease.LeaseCommand;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class KeyCalls {
-    private final LeaseEngine engine;
+    private final LeaseHandles handles;
     private final long clientId;
 
-    KeyCalls(final LeaseEngine engine, final long clientId) {
-        this.engine = engine;
+    KeyCalls(final LeaseHandles handles, final long clientId) {
+        this.handles = handles;
         this.clientId = clientId;
     }
 
@@ -27,7 +28,7 @@ public final class KeyCalls {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public LiveKeys live() {
-        return answer(LeaseCommand.describeKeys(clientId, engine.requestIds().next()), "keys");
+        return answer(LeaseCommand.describeKeys(clientId, handles.nextRequestId()), "keys");
     }
 
     /**
@@ -40,14 +41,14 @@ public final class KeyCalls {
      */
     public LiveKeys change(final KeyChange change) {
         return answer(
-                LeaseCommand.changeKey(clientId, engine.requestIds().next(), change),
+                LeaseCommand.changeKey(clientId, handles.nextRequestId(), change),
                 String.format("key/%016x", change.fingerprint()));
     }
 
     private LiveKeys answer(final LeaseCommand command, final String what) {
-        final LeaseAnswer answer = engine.call(command);
+        final LeaseAnswer answer = handles.call(command);
         if (answer.verdict() != null) {
-            throw Outcomes.refusal(what, 0, answer);
+            throw Refusals.of(what, 0, answer);
         }
         return answer.keys();
     }

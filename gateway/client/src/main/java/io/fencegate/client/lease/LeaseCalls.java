@@ -7,7 +7,10 @@ import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.login.Login;
+import io.fencegate.client.sequencer.Refusals;
+import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.CallTimes;
+import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
@@ -28,7 +31,7 @@ import java.util.function.LongFunction;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LeaseCalls implements AutoCloseable {
-    private final LeaseEngine engine;
+    private final LeaseHandles handles;
     private final AccessCalls access;
     private final long clientId;
 
@@ -105,7 +108,9 @@ public final class LeaseCalls implements AutoCloseable {
             final boolean isSoleHolder) {
         this.clientId = place.clientId();
         this.access = new AccessCalls(this, place.clientId());
-        this.engine = new LeaseEngine(place, times, link, timer, isSoleHolder);
+        final SequencerLink.Settings settings = new SequencerLink.Settings(
+                place.ingressEndpoints(), place.egressChannel(), place.login(), clientId, place.label(), times);
+        this.handles = new LeaseHandles(new SequencerLink(settings, link, place.chance()), place, timer, isSoleHolder);
     }
 
     /**
@@ -117,17 +122,17 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the lease
      */
     public Lease acquire(final String resource, final long ttlMs, final long waitMs) {
-        engine.thread().enterAlone();
+        handles.thread().enterAlone();
         try {
-            final LeaseCommand acquire = newAcquire(resource, ttlMs, waitMs);
+            Refusals.checkName(resource);
             if (Thread.currentThread().isInterrupted()) {
-                throw engine.unreachable(acquire);
+                throw link().unreachable(CommandKind.ACQUIRE, resource, false);
             }
-            final Lease lease = engine.waits().acquire(begin(acquire));
-            engine.onRenewed(lease.grant());
+            final Lease lease = handles.waits().acquire(startAcquire(resource, ttlMs, waitMs));
+            handles.onRenewed(lease.grant());
             return lease;
         } finally {
-            engine.thread().exit(true);
+            handles.thread().exit(true);
         }
     }
 
@@ -140,28 +145,19 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the pending acquire
      */
     public PendingLease offerAcquire(final String resource, final long ttlMs, final long waitMs) {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            return begin(newAcquire(resource, ttlMs, waitMs));
+            Refusals.checkName(resource);
+            return startAcquire(resource, ttlMs, waitMs);
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
-    private LeaseCommand newAcquire(final String resource, final long ttlMs, final long waitMs) {
-        Outcomes.checkName(resource);
-        return LeaseCommand.acquire(clientId, engine.requestIds().next(), resource, ttlMs, waitMs);
-    }
-
-    private PendingLease begin(final LeaseCommand acquire) {
-        engine.checkCount(PendingLease.class, LeaseEngine.PENDING_MAX);
-        final PendingLease pending = new PendingLease(engine, acquire);
-        engine.begin(acquire);
-        if (engine.onAcquire(acquire.resource())) {
-            pending.share();
-        }
-        engine.add(pending);
-        return pending;
+    private PendingLease startAcquire(final String resource, final long ttlMs, final long waitMs) {
+        handles.checkRoom(PendingLease.class, LeaseHandles.PENDING_MAX);
+        handles.engine().session().checkRoom(resource);
+        return handles.add(new PendingLease(handles, resource, ttlMs, waitMs));
     }
 
     /**
@@ -172,12 +168,12 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the lease
      */
     public Lease renew(final Grant grant, final long ttlMs) {
-        final LeaseCommand renew = LeaseCommand.renew(engine.requestIds().next(), grant, ttlMs);
-        final LeaseAnswer answer = engine.call(renew);
-        Outcomes.check(grant, answer, LeaseVerdict.RENEWED);
+        final LeaseCommand renew = LeaseCommand.renew(handles.nextRequestId(), grant, ttlMs);
+        final LeaseAnswer answer = handles.call(renew);
+        Refusals.check(grant, answer, LeaseVerdict.RENEWED);
         final Grant renewed =
                 new Grant(grant.resource(), answer.token(), grant.clientId(), answer.ttlMs(), answer.seal());
-        engine.onRenewed(renewed);
+        handles.onRenewed(renewed);
         return new Lease(renewed, answer.remainingMs(), renew.pace().firstSentNs());
     }
 
@@ -187,8 +183,8 @@ public final class LeaseCalls implements AutoCloseable {
      * @param grant the lease's grant
      */
     public void release(final Grant grant) {
-        Outcomes.check(
-                grant, engine.call(LeaseCommand.release(engine.requestIds().next(), grant)), LeaseVerdict.RELEASED);
+        Refusals.check(
+                grant, handles.call(LeaseCommand.release(handles.nextRequestId(), grant)), LeaseVerdict.RELEASED);
     }
 
     /**
@@ -198,21 +194,12 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the pending release
      */
     public PendingRelease offerRelease(final Grant grant) {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            return offerRelease(engine, grant);
+            return handles.offerRelease(grant);
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
-    }
-
-    static PendingRelease offerRelease(final LeaseEngine engine, final Grant grant) {
-        engine.checkCount(PendingRelease.class, LeaseEngine.PENDING_MAX);
-        final LeaseCommand release = LeaseCommand.release(engine.requestIds().next(), grant);
-        final PendingRelease pending = new PendingRelease(engine, grant, release);
-        engine.begin(release);
-        engine.add(pending);
-        return pending;
     }
 
     /**
@@ -223,14 +210,12 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the keeper
      */
     public LeaseKeeper keep(final Lease lease, final LeaseListener listener) {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            engine.checkCount(LeaseKeeper.class, LeaseEngine.KEEPERS_MAX);
-            final LeaseKeeper keeper = new LeaseKeeper(engine, lease, listener);
-            engine.add(keeper);
-            return keeper;
+            handles.checkRoom(LeaseKeeper.class, LeaseHandles.KEEPERS_MAX);
+            return handles.add(new LeaseKeeper(handles, lease, listener));
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
@@ -242,17 +227,14 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the watch
      */
     public LeaseWatch watch(final String prefix, final WatchListener listener) {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            Outcomes.checkPrefix(prefix);
-            engine.checkCount(LeaseWatch.class, LeaseEngine.WATCHES_MAX);
-            final WatchSession session =
-                    new WatchSession(clientId, engine.requestIds().next(), prefix);
-            final LeaseWatch watch = new LeaseWatch(engine, session, listener);
-            engine.add(watch);
-            return watch;
+            Refusals.checkPrefix(prefix);
+            handles.checkRoom(LeaseWatch.class, LeaseHandles.WATCHES_MAX);
+            final WatchSession session = new WatchSession(clientId, handles.nextRequestId(), prefix);
+            return handles.add(new LeaseWatch(handles, session, listener));
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
@@ -263,11 +245,10 @@ public final class LeaseCalls implements AutoCloseable {
      * @return its lease state
      */
     public LeaseState describe(final String resource) {
-        Outcomes.checkName(resource);
-        final LeaseAnswer answer =
-                engine.call(LeaseCommand.describe(clientId, engine.requestIds().next(), resource));
+        Refusals.checkName(resource);
+        final LeaseAnswer answer = handles.call(LeaseCommand.describe(clientId, handles.nextRequestId(), resource));
         if (answer.verdict() != null) {
-            throw Outcomes.refusal(resource, 0, answer);
+            throw Refusals.of(resource, 0, answer);
         }
         return answer.state();
     }
@@ -285,14 +266,14 @@ public final class LeaseCalls implements AutoCloseable {
         }
         final long token = held.token();
         final LeaseAnswer answer =
-                engine.call(LeaseCommand.revoke(clientId, engine.requestIds().next(), resource, token));
+                handles.call(LeaseCommand.revoke(clientId, handles.nextRequestId(), resource, token));
         if (answer.verdict() == LeaseVerdict.LEASE_LOST) {
             final LeaseEnd end = answer.end();
             throw new LeaseLostException(
                     new LeaseLoss(resource, token, end, answer.token(), answer.holder()), answer.holderIdentity());
         }
         if (answer.verdict() != LeaseVerdict.REVOKED) {
-            throw Outcomes.refusal(resource, token, answer);
+            throw Refusals.of(resource, token, answer);
         }
         return new Revocation(
                 new Grant(resource, answer.token(), clientId, held.ttlMs(), answer.seal()),
@@ -308,14 +289,13 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the leases, sorted by name
      */
     public List<HeldLease> leases(final String prefix) {
-        Outcomes.checkPrefix(prefix);
+        Refusals.checkPrefix(prefix);
         final List<HeldLease> leases = new ArrayList<>();
         String last = "";
         while (last != null) {
-            final LeaseAnswer answer =
-                    engine.call(LeaseCommand.list(clientId, engine.requestIds().next(), prefix, last));
+            final LeaseAnswer answer = handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
             if (answer.verdict() != null) {
-                throw Outcomes.refusal(prefix, 0, answer);
+                throw Refusals.of(prefix, 0, answer);
             }
             leases.addAll(answer.page());
             last = answer.pageLast();
@@ -325,12 +305,12 @@ public final class LeaseCalls implements AutoCloseable {
 
     /** {@return whether there is a session with the sequencer} Internal: later polls start one if there is none. */
     public boolean checkSession() {
-        return engine.checkSession();
+        return link().checkSession();
     }
 
     /** {@return the sequencer's login refusal, or null if there is none} */
     public LoginRefusedException refusal() {
-        return engine.refusal();
+        return link().loginRefusal();
     }
 
     /** {@return the access rule calls} */
@@ -338,22 +318,28 @@ public final class LeaseCalls implements AutoCloseable {
         return access;
     }
 
-    LeaseEngine engine() {
-        return engine;
+    /** {@return the link to the sequencer, whose engine the thread-safe API uses too} */
+    public SequencerLink link() {
+        return handles.link();
+    }
+
+    /** {@return whether {@link #watch} is below its limit} */
+    public boolean hasRoomForWatch() {
+        return handles.hasRoom(LeaseWatch.class, LeaseHandles.WATCHES_MAX);
     }
 
     LeaseAnswer call(final LongFunction<LeaseCommand> command) {
-        return engine.call(command.apply(engine.requestIds().next()));
+        return handles.call(command.apply(handles.nextRequestId()));
     }
 
     /** {@return the healer} */
     public Healer healer() {
-        return new Healer(engine, clientId);
+        return new Healer(handles, clientId);
     }
 
     /** {@return the seal key calls} */
     public KeyCalls keys() {
-        return new KeyCalls(engine, clientId);
+        return new KeyCalls(handles, clientId);
     }
 
     /** {@return the limit calls} */
@@ -367,11 +353,11 @@ public final class LeaseCalls implements AutoCloseable {
      * @return the work count
      */
     public int poll() {
-        return engine.poll();
+        return handles.poll();
     }
 
     @Override
     public void close() {
-        engine.close();
+        handles.close();
     }
 }

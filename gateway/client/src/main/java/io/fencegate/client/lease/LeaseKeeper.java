@@ -1,8 +1,7 @@
 package io.fencegate.client.lease;
 
+import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.KeeperNews;
-import io.fencegate.client.session.lease.KeeperSession;
-import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseLoss;
 
 /**
@@ -26,64 +25,34 @@ import io.fencegate.client.session.lease.LeaseLoss;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LeaseKeeper implements LeaseTask, AutoCloseable {
-    private final LeaseEngine engine;
-    private final KeeperSession session;
+    private final LeaseHandles handles;
+    private final LeaseMachine machine;
     private final LeaseListener listener;
     private Lease lease;
-    private boolean isClosed;
 
-    LeaseKeeper(final LeaseEngine engine, final Lease lease, final LeaseListener listener) {
-        this.engine = engine;
+    LeaseKeeper(final LeaseHandles handles, final Lease lease, final LeaseListener listener) {
+        this.handles = handles;
         this.lease = lease;
         this.listener = listener;
-        this.session = new KeeperSession(
-                lease.grant(), lease.remainingMs(), lease.firstSentNs(), System.nanoTime(), engine.jitter());
+        this.machine = new LeaseMachine(handles.engine(), lease.resource(), new Events());
+        machine.keepShared(lease.grant(), lease.remainingMs(), lease.firstSentNs(), System.nanoTime());
     }
 
-    /** Internal: called by the client in each duty cycle. */
+    /**
+     * Internal: advances this operation once.
+     *
+     * @deprecated polling the client does this
+     */
+    @Deprecated
     @Override
     public int work(final long realNs, final long nowNs) {
-        int workCount = 0;
-        final LeaseCommand renew = isClosed ? null : session.next(realNs, engine.requestIds());
-        if (renew != null) {
-            engine.beginEndless(renew, session.attemptNs());
-            workCount++;
-        }
-        if (session.firstSentNs() != lease.firstSentNs()) {
-            lease = new Lease(session.grant(), session.remainingMs(), session.firstSentNs());
-            engine.onRenewed(lease.grant());
-        }
-        KeeperNews news = isClosed ? KeeperNews.NONE : session.news(realNs);
-        while (news != KeeperNews.NONE) {
-            final KeeperNews next = news;
-            engine.tell(() -> tell(next, realNs));
-            workCount++;
-            news = isClosed ? KeeperNews.NONE : session.news(realNs);
-        }
-        if (session.loss() != null) {
-            stop();
-        }
-        return workCount;
+        return machine.work();
     }
 
-    void observe(final LeaseCommand command, final long realNs) {
-        session.observe(command, realNs);
-    }
-
-    private void tell(final KeeperNews news, final long realNs) {
-        switch (news) {
-            case RENEWED -> listener.onRenewed(lease);
-            case DANGER -> listener.onDanger(lease, session.leftNs(realNs));
-            case UNCONFIRMED -> listener.onUnconfirmed(lease);
-            case LOST -> listener.onLost(session.loss());
-            default -> throw new IllegalStateException("news=" + news);
-        }
-    }
-
-    /** Internal: whether the client can stop polling this task. */
+    /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {
-        return isClosed || session.loss() != null;
+        return !machine.isBusy();
     }
 
     /** {@return the lease as last confirmed, with the newest seal} */
@@ -103,12 +72,12 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
      *     or revoke the lease
      */
     public boolean isConfirmed() {
-        return !isClosed && session.isConfirmed(System.nanoTime());
+        return machine.isConfirmed(System.nanoTime());
     }
 
     /** {@return how the lease was lost, or null if no loss is known} */
     public LeaseLoss loss() {
-        return session.loss();
+        return machine.loss();
     }
 
     /**
@@ -118,31 +87,46 @@ public final class LeaseKeeper implements LeaseTask, AutoCloseable {
      * @throws IllegalStateException if too many releases are in progress; renewal continues
      */
     public PendingRelease release() {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            final PendingRelease release = LeaseCalls.offerRelease(engine, lease.grant());
-            stop();
+            final PendingRelease release = handles.offerRelease(lease.grant());
+            machine.stop();
             return release;
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
     /** Stops renewals and callbacks. The lease is not released, and runs until it expires. */
     @Override
     public void close() {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            stop();
+            machine.stop();
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
-    private void stop() {
-        isClosed = true;
-        if (session.renewal() != null) {
-            engine.session().forget(session.renewal());
+    /** Passes the machine's events to the application's listener. */
+    private final class Events implements LeaseMachine.Listener {
+        @Override
+        public void onProgress() {
+            lease = new Lease(machine.grant(), machine.remainingMs(), machine.firstSentNs());
+            handles.onRenewed(lease.grant());
+        }
+
+        @Override
+        public void onKeeperEvent(final KeeperNews event) {
+            handles.callListener(() -> {
+                switch (event) {
+                    case RENEWED -> listener.onRenewed(lease);
+                    case DANGER -> listener.onDanger(lease, machine.confirmedNs());
+                    case UNCONFIRMED -> listener.onUnconfirmed(lease);
+                    case LOST -> listener.onLost(machine.loss());
+                    default -> throw new IllegalStateException("event=" + event);
+                }
+            });
         }
     }
 }

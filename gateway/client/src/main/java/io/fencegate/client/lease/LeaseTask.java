@@ -1,20 +1,16 @@
 package io.fencegate.client.lease;
 
-/**
- * Something under way at the sequencer that goes on whenever the client is polled.
- *
- * <p>The client's thread.
- */
+/** A handle of the polling API. Its operation advances whenever the client is polled. */
 interface LeaseTask {
     /**
-     * Takes in what was answered, begins what is due, tells what there is to tell.
+     * Advances the operation once. Nothing calls it, but the handles have released it as a public method.
      *
-     * @param realNs the process's monotonic clock
-     * @param nowNs the time of the calls
-     * @return work done
+     * @param realNs ignored
+     * @param nowNs ignored
+     * @return the work count
      */
     int work(long realNs, long nowNs);
 
-    /** Whether it has ended. */
+    /** {@return whether the operation has ended} */
     boolean isOver();
 }

@@ -1,6 +1,7 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.link.CallTimer;
+import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.LeaseCommand;
 import java.util.concurrent.TimeUnit;
@@ -17,11 +18,11 @@ final class LeaseWaits {
     private static final long CLOSE_ATTEMPT_MAX_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERRUPT_GRACE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final LeaseEngine engine;
+    private final LeaseHandles handles;
     private final CallTimer timer;
 
-    LeaseWaits(final LeaseEngine engine, final CallTimer timer) {
-        this.engine = engine;
+    LeaseWaits(final LeaseHandles handles, final CallTimer timer) {
+        this.handles = handles;
         this.timer = timer;
     }
 
@@ -30,18 +31,19 @@ final class LeaseWaits {
         if (command.kind() == CommandKind.RELEASE) {
             uninterruptibly(command::isDone);
         } else if (!interruptibly(command::isDone)) {
-            engine.session().forget(command);
-            throw engine.unreachable(command);
+            handles.engine().session().forget(command);
+            throw handles.link().unreachable(command);
         }
         if (command.isTimedOut()) {
-            throw engine.unreachable(command);
+            throw handles.link().unreachable(command);
         }
     }
 
     /** Waits for a lease. After an interrupt it waits briefly for the outcome, since the client may not be polled again. */
     Lease acquire(final PendingLease pending) {
-        final long tokenHighestBefore = engine.abandoned().tokenHighest();
-        final long graceNs = Math.min(INTERRUPT_GRACE_MAX_NS, engine.times().attemptTimeoutNs() / 2);
+        final long tokenHighestBefore = handles.abandoned().tokenHighest();
+        final long graceNs =
+                Math.min(INTERRUPT_GRACE_MAX_NS, handles.engine().times().attemptTimeoutNs() / 2);
         boolean isDelivered = false;
         try {
             isDelivered = interruptibly(pending::isDone);
@@ -58,23 +60,23 @@ final class LeaseWaits {
         if (isDelivered) {
             return pending.lease();
         }
+        final boolean isTimedOut = pending.machine().state() == LeaseMachine.State.TIMED_OUT;
         if (pending.isDone()) {
-            uninterruptibly(engine.abandoned()::isEmpty, graceNs);
+            uninterruptibly(handles.abandoned()::isEmpty, graceNs);
         }
-        throw engine.unreachable(pending.session().acquire());
+        throw handles.link().unreachable(CommandKind.ACQUIRE, pending.resource(), isTimedOut);
     }
 
     void heal(final PendingHeal heal) {
         try {
             if (!interruptibly(heal::isOver) && !heal.isCommitted()) {
-                throw engine.unreachable(heal.command());
+                throw handles.link().unreachable(heal.step(), heal.resource(), false);
             }
             uninterruptibly(heal::isOver);
         } finally {
             if (!heal.isOver()) {
                 // Nobody would receive the lease.
-                engine.remove(heal);
-                engine.session().forget(heal.command());
+                heal.stop();
             }
         }
     }
@@ -82,7 +84,9 @@ final class LeaseWaits {
     void beforeClose(final BooleanSupplier isSettled) {
         uninterruptibly(
                 isSettled,
-                CLOSE_ATTEMPTS * Math.min(CLOSE_ATTEMPT_MAX_NS, engine.times().attemptTimeoutNs()));
+                CLOSE_ATTEMPTS
+                        * Math.min(
+                                CLOSE_ATTEMPT_MAX_NS, handles.engine().times().attemptTimeoutNs()));
     }
 
     private void uninterruptibly(final BooleanSupplier isOver, final long timeoutNs) {
@@ -104,11 +108,11 @@ final class LeaseWaits {
         }
     }
 
-    /** Polls the client until something is over. Returns false if the thread was interrupted before. */
+    /** Polls the client until a condition holds. Returns false if the thread is interrupted first. */
     private boolean interruptibly(final BooleanSupplier isOver) {
-        timer.begin(engine.times().callTimeoutNs());
+        timer.begin(handles.engine().times().callTimeoutNs());
         while (!isOver.getAsBoolean()) {
-            final int workCount = engine.pollFor(isOver);
+            final int workCount = handles.pollFor(isOver);
             if (isOver.getAsBoolean()) {
                 return true;
             }

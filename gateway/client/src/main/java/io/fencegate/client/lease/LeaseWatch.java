@@ -11,52 +11,63 @@ import io.fencegate.client.session.lease.WatchSession;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LeaseWatch implements LeaseTask, AutoCloseable {
-    private final LeaseEngine engine;
+    private final LeaseHandles handles;
     private final WatchSession session;
     private final WatchListener listener;
     private boolean isClosed;
 
-    LeaseWatch(final LeaseEngine engine, final WatchSession session, final WatchListener listener) {
-        this.engine = engine;
+    LeaseWatch(final LeaseHandles handles, final WatchSession session, final WatchListener listener) {
+        this.handles = handles;
         this.session = session;
         this.listener = listener;
-        engine.session().add(session);
+        handles.engine().session().add(session);
     }
 
-    /** Internal: called by the client in each duty cycle. */
+    /**
+     * Internal: advances this operation once.
+     *
+     * @deprecated polling the client does this
+     */
+    @Deprecated
     @Override
     public int work(final long realNs, final long nowNs) {
+        return deliver();
+    }
+
+    /** Subscribes if that is due, and calls the listener for each event. Returns the work count. */
+    int deliver() {
         int workCount = 0;
-        final LeaseCommand watch = isClosed ? null : session.next();
+        final LeaseCommand watch = isClosed || handles.engine().session().isFull() ? null : session.next();
         if (watch != null) {
-            engine.beginEndless(watch, engine.times().attemptTimeoutNs());
+            handles.engine().beginWithoutDeadline(watch, System.nanoTime());
             workCount++;
         }
-        WatchNews news = isClosed ? WatchNews.NONE : session.news();
-        while (news != WatchNews.NONE) {
-            final WatchNews next = news;
-            engine.tell(() -> tell(next));
+        while (!isClosed) {
+            final WatchNews event = session.news();
+            if (event == WatchNews.NONE) {
+                break;
+            }
+            handles.callListener(() -> report(event));
             workCount++;
-            news = isClosed ? WatchNews.NONE : session.news();
         }
         return workCount;
     }
 
-    private void tell(final WatchNews news) {
-        switch (news) {
+    private void report(final WatchNews event) {
+        switch (event) {
             case EVENT -> listener.onEvent(session.takeEvent());
             case GAP -> listener.onGap();
             case WATCHING -> listener.onWatching(session.revision());
             case REFUSED -> {
                 isClosed = true;
-                engine.session().remove(session);
+                handles.engine().session().remove(session);
                 listener.onRefused(session.refusal());
             }
-            default -> throw new IllegalStateException("news=" + news);
+            default -> throw new IllegalStateException("event=" + event);
         }
     }
 
-    /** Internal: whether the client can stop polling this task. */
+    /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {
         return isClosed;
@@ -75,11 +86,11 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
     /** Cancels the subscription. No further callbacks occur. */
     @Override
     public void close() {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
             stop();
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
@@ -88,12 +99,12 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
             return;
         }
         isClosed = true;
-        engine.session().remove(session);
+        handles.engine().session().remove(session);
         if (session.command() != null) {
-            engine.session().forget(session.command());
+            handles.engine().session().forget(session.command());
         }
         if (session.isKnown()) {
-            engine.begin(session.unwatch(engine.requestIds().next()));
+            handles.engine().begin(session.unwatch(handles.nextRequestId()), System.nanoTime());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.fencegate.client.lease;
 
+import io.fencegate.client.sequencer.Refusals;
 import io.fencegate.client.session.lease.LeaseAnswer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.SequencerLimits;
@@ -48,7 +49,7 @@ public final class LimitCalls {
     private SequencerLimits answer(final LongFunction<LeaseCommand> command) {
         final LeaseAnswer answer = calls.call(command);
         if (answer.verdict() != null) {
-            throw Outcomes.refusal("", 0, answer);
+            throw Refusals.of("", 0, answer);
         }
         return answer.limits();
     }

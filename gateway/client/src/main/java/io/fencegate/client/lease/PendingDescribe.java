@@ -1,11 +1,13 @@
 package io.fencegate.client.lease;
 
+import io.fencegate.client.sequencer.Refusals;
+import io.fencegate.client.sequencer.SequencerLink;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseState;
 
 /** A non-blocking describe that advances whenever the client is polled. Use it on the client's thread. */
 public final class PendingDescribe {
-    private final LeaseEngine engine;
+    private final SequencerLink link;
     private final LeaseCommand command;
 
     /**
@@ -16,10 +18,10 @@ public final class PendingDescribe {
      * @param resource the resource name
      */
     public PendingDescribe(final LeaseCalls calls, final long clientId, final String resource) {
-        Outcomes.checkName(resource);
-        engine = calls.engine();
-        command = LeaseCommand.describe(clientId, engine.requestIds().next(), resource);
-        engine.begin(command);
+        Refusals.checkName(resource);
+        link = calls.link();
+        command = LeaseCommand.describe(clientId, link.engine().requestIds().next(), resource);
+        link.engine().begin(command, System.nanoTime());
     }
 
     /**
@@ -32,10 +34,10 @@ public final class PendingDescribe {
             return null;
         }
         if (command.isTimedOut()) {
-            throw engine.unreachable(command);
+            throw link.unreachable(command);
         }
         if (command.answer().verdict() != null) {
-            throw Outcomes.refusal(command.resource(), 0, command.answer());
+            throw Refusals.of(command.resource(), 0, command.answer());
         }
         return command.answer().state();
     }

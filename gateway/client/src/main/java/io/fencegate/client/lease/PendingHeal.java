@@ -1,10 +1,10 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.LeaseLostException;
-import io.fencegate.client.session.heal.HealSession;
-import io.fencegate.client.session.heal.HealState;
-import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.engine.LeaseMachine;
+import io.fencegate.client.session.lease.CommandKind;
+import io.fencegate.client.session.lease.Fence;
+import io.fencegate.core.grant.Grant;
 
 /**
  * A heal in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
@@ -13,44 +13,49 @@ import io.fencegate.client.session.lease.LeaseCommand;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class PendingHeal implements LeaseTask {
-    private final LeaseEngine engine;
-    private final HealSession session;
+    private final LeaseHandles handles;
+    private final LeaseMachine machine;
     private FencegateException unreachable;
+    private boolean hasReachedAcquire;
 
-    PendingHeal(final LeaseEngine engine, final HealSession session) {
-        this.engine = engine;
-        this.session = session;
+    PendingHeal(final LeaseHandles handles, final Grant grant, final Fence fence) {
+        this.handles = handles;
+        this.machine = new LeaseMachine(handles.engine(), grant.resource(), this::onProgress);
+        machine.heal(grant, fence, System.nanoTime());
     }
 
-    /** Internal: called by the client in each duty cycle. */
+    private void onProgress() {
+        if (step() == CommandKind.ACQUIRE && !hasReachedAcquire) {
+            hasReachedAcquire = true;
+            handles.onAcquire(resource());
+        }
+        if (machine.state() == LeaseMachine.State.GRANTED) {
+            handles.abandoned().onDelivered(machine.grant().token());
+        } else if (machine.state() == LeaseMachine.State.TIMED_OUT) {
+            unreachable = handles.link().failureOf(machine);
+        }
+    }
+
+    /**
+     * Internal: advances this operation once.
+     *
+     * @deprecated polling the client does this
+     */
+    @Deprecated
     @Override
     public int work(final long realNs, final long nowNs) {
-        final HealState before = session.state();
-        final LeaseCommand next = session.next();
-        if (next != null) {
-            if (session.state() == HealState.ACQUIRING) {
-                engine.onAcquire(resource());
-            }
-            engine.begin(next);
-        }
-        if (session.state() == HealState.HEALED) {
-            engine.abandoned().onDelivered(session.grant().token());
-        }
-        if (session.state() == HealState.TIMED_OUT && unreachable == null) {
-            unreachable = engine.unreachable(session.command());
-        }
-        return next == null && session.state() == before ? 0 : 1;
+        return machine.work();
     }
 
-    /** Internal: whether the client can stop polling this task. */
+    /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {
-        return session.isDone();
+        return !machine.isBusy();
     }
 
     /** {@return whether the heal has succeeded or failed} */
     public boolean isDone() {
-        return session.isDone();
+        return !machine.isBusy();
     }
 
     /**
@@ -58,40 +63,41 @@ public final class PendingHeal implements LeaseTask {
      *
      * @return the new lease, with a token above the fence
      * @throws IllegalStateException if {@link #isDone()} is false
-     * @throws LeaseLostException if the lease is no longer held
+     * @throws io.fencegate.client.error.LeaseLostException if the lease is no longer held
      * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refused; {@code BAD_SEAL} means that it
      *     could not verify the proof, and the old lease remains
      * @throws io.fencegate.client.error.NotReachableException if a command timed out; the old lease may have been
      *     released
      */
     public Lease lease() {
-        final LeaseCommand last = session.command();
-        return switch (session.state()) {
-            case HEALED ->
-                new Lease(
-                        session.grant(),
-                        last.answer().remainingMs(),
-                        last.pace().firstSentNs());
-            case LOST -> throw new LeaseLostException(session.loss());
-            case REFUSED -> throw Outcomes.refusal(resource(), session.refused().token(), last.answer());
-            case TIMED_OUT -> throw unreachable;
-            default ->
-                throw new IllegalStateException("The heal has not completed: resource=" + resource()
-                        + ". Poll the client until isDone() returns true.");
-        };
+        if (!isDone()) {
+            throw new IllegalStateException("The heal has not completed: resource=" + resource()
+                    + ". Poll the client until isDone() returns true.");
+        }
+        if (machine.state() != LeaseMachine.State.GRANTED) {
+            throw unreachable == null ? handles.link().failureOf(machine) : unreachable;
+        }
+        return new Lease(machine.grant(), machine.remainingMs(), machine.firstSentNs());
     }
 
     /** {@return the resource name} */
     public String resource() {
-        return session.refused().resource();
+        return machine.resource();
     }
 
     /** Whether the old lease may be gone, so that stopping now could lose the ticket of the new one. */
     boolean isCommitted() {
-        return session.state() != HealState.DESCRIBING && session.state() != HealState.RAISING;
+        return isDone() || step() == CommandKind.RELEASE || step() == CommandKind.ACQUIRE;
     }
 
-    LeaseCommand command() {
-        return session.command();
+    /** Returns the kind of the current command. */
+    CommandKind step() {
+        return machine.command() == null
+                ? CommandKind.DESCRIBE
+                : machine.command().kind();
+    }
+
+    void stop() {
+        machine.stop();
     }
 }

@@ -1,9 +1,7 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.WaitCancelledException;
-import io.fencegate.client.session.lease.AcquireSession;
-import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.engine.LeaseMachine;
 
 /**
  * An acquire in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
@@ -12,53 +10,47 @@ import io.fencegate.client.session.lease.LeaseCommand;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class PendingLease implements LeaseTask {
-    private final LeaseEngine engine;
-    private final AcquireSession session;
+    private final LeaseHandles handles;
+    private final LeaseMachine machine;
     private FencegateException unreachable;
     private boolean isAbandoned;
     private boolean isShared;
 
-    PendingLease(final LeaseEngine engine, final LeaseCommand acquire) {
-        this.engine = engine;
-        this.session =
-                new AcquireSession(acquire, engine.requestIds(), engine.times().callTimeoutNs());
+    PendingLease(final LeaseHandles handles, final String resource, final long ttlMs, final long waitMs) {
+        this.handles = handles;
+        this.machine = new LeaseMachine(handles.engine(), resource, this::onProgress);
+        this.isShared = handles.onAcquire(resource);
+        machine.acquire(ttlMs, waitMs, System.nanoTime());
     }
 
-    /** Internal: called by the client in each duty cycle. */
+    private void onProgress() {
+        if (machine.state() == LeaseMachine.State.GRANTED && !isAbandoned) {
+            handles.abandoned().onDelivered(machine.grant().token());
+        } else if (machine.state() == LeaseMachine.State.TIMED_OUT) {
+            unreachable = handles.link().failureOf(machine);
+        }
+    }
+
+    /**
+     * Internal: advances this operation once.
+     *
+     * @deprecated polling the client does this
+     */
+    @Deprecated
     @Override
     public int work(final long realNs, final long nowNs) {
-        int workCount = 0;
-        boolean isGoingOn = !session.isDone();
-        while (isGoingOn) {
-            final AcquireSession.State before = session.state();
-            final LeaseCommand next = session.next(nowNs);
-            if (next != null) {
-                engine.begin(next);
-            }
-            isGoingOn = session.state() != before && !session.isDone();
-            workCount += session.state() == before ? 0 : 1;
-        }
-        if (session.isDone()) {
-            engine.session().forget(session.acquire());
-            if (session.state() == AcquireSession.State.GRANTED && !isAbandoned) {
-                engine.abandoned().onDelivered(session.grant().token());
-            }
-            if (session.state() == AcquireSession.State.TIMED_OUT && unreachable == null) {
-                unreachable = engine.unreachable(session.acquire());
-            }
-        }
-        return workCount;
+        return machine.work();
     }
 
-    /** Internal: whether the client can stop polling this task. */
+    /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {
-        return session.isDone();
+        return !machine.isBusy();
     }
 
     /** {@return whether the acquire has succeeded or failed} */
     public boolean isDone() {
-        return session.isDone();
+        return !machine.isBusy();
     }
 
     /**
@@ -68,7 +60,7 @@ public final class PendingLease implements LeaseTask {
      * @throws IllegalStateException if {@link #isDone()} is false
      * @throws io.fencegate.client.error.DeniedException if another client holds the lease and the wait was zero
      * @throws io.fencegate.client.error.WaitTimedOutException if the lease did not become free in time
-     * @throws WaitCancelledException if the acquire was cancelled
+     * @throws io.fencegate.client.error.WaitCancelledException if the acquire was cancelled
      * @throws io.fencegate.client.error.LeaseLostException if the lease was granted but ended before this client
      *     learned of it
      * @throws io.fencegate.client.error.LeaseRefusedException if the sequencer refuses the command
@@ -76,27 +68,24 @@ public final class PendingLease implements LeaseTask {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public Lease lease() {
-        final LeaseCommand acquire = session.acquire();
-        return switch (session.state()) {
-            case GRANTED -> new Lease(session.grant(), session.outcome().remainingMs(), session.firstSentNs());
-            case REFUSED ->
-                throw Outcomes.refusal(acquire.resource(), acquire.answer().token(), session.outcome());
-            case CANCELLED -> throw new WaitCancelledException(acquire.resource());
-            case TIMED_OUT -> throw unreachable;
-            default ->
-                throw new IllegalStateException("The acquire has not completed: resource=" + acquire.resource()
-                        + ". Poll the client until isDone() returns true.");
-        };
+        if (!isDone()) {
+            throw new IllegalStateException("The acquire has not completed: resource=" + resource()
+                    + ". Poll the client until isDone() returns true.");
+        }
+        if (machine.state() != LeaseMachine.State.GRANTED) {
+            throw unreachable == null ? handles.link().failureOf(machine) : unreachable;
+        }
+        return new Lease(machine.grant(), machine.remainingMs(), machine.firstSentNs());
     }
 
     /** {@return the resource name} */
     public String resource() {
-        return session.acquire().resource();
+        return machine.resource();
     }
 
     /** {@return the last reported queue position, starting at 1, or 0 if not queued} */
     public int place() {
-        return session.isDone() ? 0 : session.acquire().answer().place();
+        return machine.queuePosition();
     }
 
     /**
@@ -104,16 +93,16 @@ public final class PendingLease implements LeaseTask {
      * that it returns; one granted from the queue was not renewed and expires within seconds.
      */
     public void cancel() {
-        final boolean isOutermost = engine.thread().enter();
+        final boolean isOutermost = handles.thread().enter();
         try {
-            session.giveUp();
+            machine.cancel();
         } finally {
-            engine.thread().exit(isOutermost);
+            handles.thread().exit(isOutermost);
         }
     }
 
-    AcquireSession session() {
-        return session;
+    LeaseMachine machine() {
+        return machine;
     }
 
     /** Another acquire of the resource overlaps this one, and may receive the same grant. */
@@ -121,30 +110,27 @@ public final class PendingLease implements LeaseTask {
         isShared = true;
     }
 
-    /** Whether it ended with a lease that runs for the TTL that was asked for. */
+    /** Whether the result is a lease that runs for the requested TTL. */
     boolean isGrantedInFull() {
-        return session.state() == AcquireSession.State.GRANTED
-                && !session.outcome().mustRenew();
+        return machine.state() == LeaseMachine.State.GRANTED
+                && !machine.response().mustRenew();
     }
 
-    /** No caller will receive the outcome. */
+    /** Cancels an acquire whose result no caller will receive. */
     void abandon(final long tokenHighestBefore) {
         isAbandoned = true;
-        session.giveUp();
+        machine.abandon();
         // Nobody may poll this client for a while.
-        farewell();
+        if (!isDone()) {
+            handles.link().cancelOnce(machine.command());
+        }
         if (!isShared) {
-            engine.abandoned().add(this, tokenHighestBefore);
+            handles.abandoned().add(machine, tokenHighestBefore);
         }
     }
 
-    boolean isAbandoned() {
-        return isAbandoned;
-    }
-
-    void farewell() {
-        if (session.mayWait()) {
-            engine.farewell(LeaseCommand.cancelWait(engine.requestIds().next(), session.acquire()));
-        }
+    /** Whether a caller waits for this acquire, and it is for the given resource. */
+    boolean isAwaited(final String resource) {
+        return !isAbandoned && !isDone() && resource().equals(resource);
     }
 }

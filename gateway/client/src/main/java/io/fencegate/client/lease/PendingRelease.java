@@ -1,9 +1,9 @@
 package io.fencegate.client.lease;
 
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.LeaseVerdict;
 
 /**
  * A release in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
@@ -12,35 +12,42 @@ import io.fencegate.core.grant.LeaseVerdict;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class PendingRelease implements LeaseTask {
-    private final LeaseEngine engine;
-    private final Grant grant;
-    private final LeaseCommand release;
+    private final SequencerLink link;
+    private final LeaseMachine machine;
     private FencegateException unreachable;
 
-    PendingRelease(final LeaseEngine engine, final Grant grant, final LeaseCommand release) {
-        this.engine = engine;
-        this.grant = grant;
-        this.release = release;
+    PendingRelease(final LeaseHandles handles, final Grant grant) {
+        this.link = handles.link();
+        this.machine = new LeaseMachine(link.engine(), grant.resource(), this::onProgress);
+        machine.release(grant, System.nanoTime());
     }
 
-    /** Internal: called by the client in each duty cycle. */
+    private void onProgress() {
+        if (machine.state() == LeaseMachine.State.TIMED_OUT) {
+            unreachable = link.failureOf(machine);
+        }
+    }
+
+    /**
+     * Internal: advances this operation once.
+     *
+     * @deprecated polling the client does this
+     */
+    @Deprecated
     @Override
     public int work(final long realNs, final long nowNs) {
-        if (release.isTimedOut() && unreachable == null) {
-            unreachable = engine.unreachable(release);
-        }
-        return 0;
+        return machine.work();
     }
 
-    /** Internal: whether the client can stop polling this task. */
+    /** Internal: whether this operation has ended. */
     @Override
     public boolean isOver() {
-        return release.isDone();
+        return !machine.isBusy();
     }
 
     /** {@return whether the release has succeeded or failed} */
     public boolean isDone() {
-        return release.isDone();
+        return !machine.isBusy();
     }
 
     /**
@@ -54,12 +61,11 @@ public final class PendingRelease implements LeaseTask {
      */
     public void check() {
         if (!isDone()) {
-            throw new IllegalStateException("The release has not completed: resource=" + grant.resource()
+            throw new IllegalStateException("The release has not completed: resource=" + machine.resource()
                     + ". Poll the client until isDone() returns true.");
         }
-        if (release.isTimedOut()) {
-            throw unreachable == null ? engine.unreachable(release) : unreachable;
+        if (machine.state() != LeaseMachine.State.RELEASED) {
+            throw unreachable == null ? link.failureOf(machine) : unreachable;
         }
-        Outcomes.check(grant, release.answer(), LeaseVerdict.RELEASED);
     }
 }

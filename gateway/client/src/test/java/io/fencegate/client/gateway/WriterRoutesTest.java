@@ -35,6 +35,7 @@ class WriterRoutesTest {
             final WriterSession next = writer(serial);
             routes.add(HANDLE, next);
             next.close();
+            routes.onClosed(HANDLE, next);
         }
         routes.add(HANDLE, writer(WRITERS + 1));
         routes.add(HANDLE + 1, writer(WRITERS + 2));
@@ -51,6 +52,7 @@ class WriterRoutesTest {
         routes.add(HANDLE, older);
         routes.add(HANDLE, closed);
         closed.close();
+        routes.onClosed(HANDLE, closed);
 
         routes.add(HANDLE + 1, writer(3));
 

@@ -13,7 +13,7 @@ final class Controls {
     private static final String CLOCK = "io.fencegate.core.lease.order.LogClock";
     private static final String FLOW = "io.fencegate.storage.flow.RequestProcessor";
     private static final String ANSWER = "io.fencegate.storage.session.Answer";
-    private static final String BOOK = "io.fencegate.client.session.writer.WriteBook";
+    private static final String WINDOW = "io.fencegate.client.session.writer.WriteWindow";
     private static final String SEALER = "io.fencegate.core.grant.Sealer";
     private static final String VERDICT = "io.fencegate.core.grant.Verdict";
 
@@ -224,15 +224,15 @@ final class Controls {
                     88,
                     300,
                     Patch.body(
-                            "io.fencegate.client.session.writer.OpenJudge",
-                            "judge",
+                            "io.fencegate.client.session.writer.OpenValidator",
+                            "validate",
                             "{ return io.fencegate.client.session.writer.OpenJudgement.CONSISTENT; }")),
             Control.of(
                     "a reconnected client sends all again under new sequences",
                     "S5",
                     5,
                     300,
-                    Patch.call(BOOK, "settle", "WriteWindow.inFlight", "{ $_ = 0; }"),
+                    Patch.call(WINDOW, "reconcile", "WriteWindow.inFlight", "{ $_ = 0; }"),
                     Patch.call(
                             "io.fencegate.client.session.writer.WriterSession",
                             "sendOne",

@@ -2,6 +2,8 @@ package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.sequencer.SequencerLink;
+import io.fencegate.client.session.writer.WindowPool;
 import io.fencegate.codecs.idle.ResponseIdleStrategy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,8 +15,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
@@ -38,6 +41,9 @@ public final class ClientLoop {
     /** Just under the time after which an embedded driver stops relying on its client's polls. */
     private static final long REST_MAX_NS = TimeUnit.MILLISECONDS.toNanos(35);
 
+    /** Half of the 256 responses that the sequencer keeps for a client, so that it still recognizes a repeat. */
+    private static final int COMMAND_WINDOW = 128;
+
     private static final int SLEEP_DIVISOR = 8;
     private static final long CYCLE_DUE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long DRIVE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -59,6 +65,7 @@ public final class ClientLoop {
     private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
     private final ClientSource source;
     private final long timeoutNs;
+    private WindowPool windows;
     private FencegateClient client;
     private FencegateClient replacement;
     private volatile boolean isDamaged;
@@ -125,6 +132,14 @@ public final class ClientLoop {
         return client;
     }
 
+    SequencerLink sequencer() {
+        return client.leaseCalls().link();
+    }
+
+    WindowPool windows() {
+        return windows;
+    }
+
     /** Whether the client is closed, and its replacement is not connected yet. */
     boolean isReconnecting() {
         return isReconnecting;
@@ -163,9 +178,14 @@ public final class ClientLoop {
     }
 
     <T> T locked(final Supplier<T> action) {
+        return locked(action, Supplier::get);
+    }
+
+    /** Passing the argument lets the action capture nothing, so that the call does not allocate. */
+    <A, T> T locked(final A argument, final Function<A, T> action) {
         mutex.lock();
         try {
-            return action.get();
+            return action.apply(argument);
         } catch (final Error error) {
             throw noteError(error);
         } finally {
@@ -204,12 +224,12 @@ public final class ClientLoop {
     }
 
     /** Polls for a result on the caller's thread. If it is slow, or enough threads poll already, the caller sleeps. */
-    <T> T drive(final CompletableFuture<T> result, final Runnable poll) {
+    <T> T drive(final CompletableFuture<T> result, final LockWriter writer) {
         if (!Thread.currentThread().isInterrupted() && pollers.tryAcquire()) {
             try {
                 final IdleStrategy idle =
                         Objects.requireNonNullElseGet(idleStrategies.poll(), ResponseIdleStrategy::new);
-                pollBriefly(result, poll, idle);
+                pollBriefly(result, writer, idle);
                 idleStrategies.offer(idle);
             } finally {
                 pollers.release();
@@ -221,7 +241,7 @@ public final class ClientLoop {
         return Futures.join(result);
     }
 
-    private void pollBriefly(final CompletableFuture<?> result, final Runnable poll, final IdleStrategy idle) {
+    private void pollBriefly(final CompletableFuture<?> result, final LockWriter writer, final IdleStrategy idle) {
         idle.reset();
         final long beganNs = System.nanoTime();
         for (long nowNs = beganNs; nowNs - beganNs < DRIVE_MAX_NS; nowNs = System.nanoTime()) {
@@ -230,7 +250,7 @@ public final class ClientLoop {
                     if (nowNs - cycledNs > CYCLE_DUE_NS && !isClosed) {
                         cycle();
                     } else {
-                        poll.run();
+                        writer.poll();
                     }
                 } catch (final Error error) {
                     throw noteError(error);
@@ -247,7 +267,7 @@ public final class ClientLoop {
 
     private void run() {
         try {
-            client = source.connect();
+            use(source.connect());
         } catch (final Throwable unconnected) {
             CloseHelper.quietClose(source);
             started.completeExceptionally(unconnected);
@@ -269,6 +289,15 @@ public final class ClientLoop {
         while (callbacks.supervise()) {
             LockSupport.parkNanos(SLEEP_MAX_NS);
         }
+    }
+
+    /** The pool is new too, because a full heap may have left the old one half updated. */
+    private void use(final FencegateClient connected) {
+        windows = new WindowPool(LockWriter.WRITES_MAX, LockWriter.PAYLOADS_LENGTH_MAX);
+        if (source.hasSequencer()) {
+            connected.leaseCalls().link().engine().window(COMMAND_WINDOW);
+        }
+        client = connected;
     }
 
     private void serve() {
@@ -318,7 +347,7 @@ public final class ClientLoop {
         if (pollers.availablePermits() < POLLERS_MAX) {
             return false;
         }
-        if (hasProgress) {
+        if (hasProgress || workCount > 0 && client.hasBacklog()) {
             activeNs = cycledNs;
         }
         return hasProgress || workCount > 0;
@@ -344,7 +373,7 @@ public final class ClientLoop {
             final Runnable closeOld = client::close;
             update(() -> {
                 tasks.forEach(task -> task.onClientGone("the local Fencegate restarted on other ports"));
-                client = replacement;
+                use(replacement);
                 isReconnecting = false;
                 replacement = null;
             });
@@ -354,15 +383,15 @@ public final class ClientLoop {
 
     private void drain() {
         update(() -> tasks.forEach(Task::onClosing));
-        finishTasks(Task::outlivesClose);
-        if (anyTask(Task::outlivesClose)) {
+        finishTasks(task -> task.unfinished() - task.outliving());
+        if (sum(Task::outliving) > 0) {
             stopped.complete(null);
-            while (anyTask(Task::outlivesClose) && !isDamaged) {
+            while (sum(Task::outliving) > 0 && !isDamaged) {
                 idle(locked(cycle));
             }
-            finishTasks(task -> false);
+            finishTasks(Task::unfinished);
         }
-        if (!locked(tasks::isEmpty)) {
+        if (sum(Task::unfinished) > 0) {
             log.post(
                     System.Logger.Level.WARNING,
                     ClientLog.Topic.GIVE_UP,
@@ -370,15 +399,20 @@ public final class ClientLoop {
         }
     }
 
-    private void finishTasks(final Predicate<Task> mayRemain) {
-        final long beganNs = System.nanoTime();
-        while (anyTask(mayRemain.negate()) && System.nanoTime() - beganNs < CLOSE_TIMEOUT_NS) {
+    /** Runs until nothing remains, or nothing has finished for the timeout. */
+    private void finishTasks(final ToIntFunction<Task> remaining) {
+        long progressNs = System.nanoTime();
+        int left = sum(remaining);
+        while (left > 0 && System.nanoTime() - progressNs < CLOSE_TIMEOUT_NS) {
             idle(locked(cycle));
+            final int before = left;
+            left = sum(remaining);
+            progressNs = left < before ? System.nanoTime() : progressNs;
         }
     }
 
-    private boolean anyTask(final Predicate<Task> condition) {
-        return locked(() -> tasks.stream().anyMatch(condition));
+    private int sum(final ToIntFunction<Task> count) {
+        return locked(() -> tasks.stream().mapToInt(count).sum());
     }
 
     private void stop() {

@@ -16,6 +16,8 @@ public interface ClientSource extends AutoCloseable {
     /** The client was discarded: stops the source's own media driver, and starts again from nothing. */
     void reset();
 
+    boolean hasSequencer();
+
     boolean hasGateway();
 
     @Override

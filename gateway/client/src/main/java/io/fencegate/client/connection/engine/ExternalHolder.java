@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
  * The thread that acquires, holds and releases one lock of a {@link LockService}, whose calls block. The loop reads its
  * progress, and ends it with {@link #stop()}.
  */
-final class ExternalHolder implements Renewal {
+final class ExternalHolder {
     private final Semaphore release = new Semaphore(0);
     private final LockService service;
     private final String name;
@@ -57,24 +57,8 @@ final class ExternalHolder implements Renewal {
         return isDone;
     }
 
-    @Override
-    public boolean isKeeping() {
-        return lock.isHeld();
-    }
-
-    @Override
-    public boolean isConfirmed() {
-        return lock.isHeld();
-    }
-
-    @Override
-    public String lossReason() {
-        return "its lock service no longer confirms it";
-    }
-
     /** Gives up the wait, or releases the lock. */
-    @Override
-    public synchronized void stop() {
+    synchronized void stop() {
         if (!isStopped) {
             isStopped = true;
             release.release();

@@ -83,13 +83,11 @@ public final class HolderWatch {
             if (isClosed && watch != null) {
                 watch.close();
                 watch = null;
-            } else if (!isClosed && !hasTried) {
+            } else if (!isClosed && !hasTried && !loop.isReconnecting()) {
                 hasTried = true;
-                try {
-                    watch = loop.client().watch(name, this);
-                } catch (final IllegalStateException tooManyWatches) {
-                    isWatching = false;
-                }
+                watch = loop.client().leaseCalls().hasRoomForWatch()
+                        ? loop.client().watch(name, this)
+                        : null;
             }
             return false;
         }

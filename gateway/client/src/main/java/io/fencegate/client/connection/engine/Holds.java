@@ -30,7 +30,7 @@ public final class Holds {
 
     private static final Hold CLOSED = new Hold(false);
 
-    private final List<Hold> open = new ArrayList<>();
+    private final List<Hold> open = new ArrayList<>(1);
     private final Thread owner;
     private final Thread acquirer;
     private volatile int count;

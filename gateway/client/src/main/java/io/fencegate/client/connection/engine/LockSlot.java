@@ -1,6 +1,7 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.session.Scheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -8,21 +9,27 @@ import java.util.Set;
  * The queue of one connection's threads for one name. Guarded by the loop's mutex.
  *
  * <p>All threads share a clientId, and the sequencer returns a holder its own grant. So the slot runs one
- * {@link LockCycle} at a time, to its end: that gives every tenure a new token.
+ * {@link Tenure} at a time, to its end: that gives every tenure a new token.
+ *
+ * <p>Its table runs it only after {@link #run()} or at a time passed to {@link #hasPassed}.
  */
-final class LockSlot implements Task {
-    private final Set<Waiter> waiters = new LinkedHashSet<>();
+final class LockSlot extends Scheduler.Entry implements Runnable {
     private final ClientLoop loop;
     private final String name;
     private final LockTable table;
     private Waiter first;
-    private LockCycle cycle;
+
+    /** The waiters after the first, or null if there never were any. */
+    private Set<Waiter> others;
+
     private Tenure tenure;
-    private long ttlNs;
     private long closingNs;
     private boolean isClosing;
     private boolean isDisplaced;
     private boolean isDone;
+
+    /** What {@link #isResting()} returned last. It belongs to the table. */
+    boolean wasResting = true;
 
     LockSlot(final ClientLoop loop, final String name, final LockTable table) {
         this.loop = loop;
@@ -30,16 +37,42 @@ final class LockSlot implements Task {
         this.table = table;
     }
 
+    String name() {
+        return name;
+    }
+
+    /** Schedules this slot for the next duty cycle. */
+    @Override
+    public void run() {
+        table.scheduler().wake(this);
+    }
+
+    /** Returns whether a deadline has passed. If not, this slot runs again when it has. */
+    boolean hasPassed(final long deadlineNs, final long nowNs) {
+        if (nowNs - deadlineNs >= 0) {
+            return true;
+        }
+        table.scheduler().wakeBy(this, deadlineNs);
+        return false;
+    }
+
     void add(final Waiter waiter) {
-        if (waiter.thread != null && ownedBy(waiter.thread) != null) {
+        waiter.slot = this;
+        run();
+        if (waiter.owner() != null && ownedBy(waiter.owner()) != null) {
             if (!tenure.isLossSeen()) {
                 tenure.reenter();
-                waiter.result.complete(tenure);
+                waiter.complete(tenure);
                 return;
             }
             displace();
         }
-        waiters.add(waiter);
+        if (firstWaiter() == null) {
+            first = waiter;
+        } else {
+            others = others == null ? new LinkedHashSet<>() : others;
+            others.add(waiter);
+        }
         if (!waiter.mayWait) {
             stopWaiting(waiter);
         }
@@ -47,12 +80,13 @@ final class LockSlot implements Task {
 
     void stopWaiting(final Waiter waiter) {
         waiter.mayWait = false;
+        run();
         if (isOwned()) {
             withdraw(waiter);
             return;
         }
         if (loop.isSequencerUnreachable()) {
-            // A place in a queue says nothing about the lock now. A response within the grace period clears this.
+            // A queue position says nothing about the lock now. A response within the grace period clears this.
             waiter.outage = outage("sequencer");
         }
         if (firstWaiter() != waiter) {
@@ -62,7 +96,7 @@ final class LockSlot implements Task {
 
     /** Ends a wait for which no server has said whether the lock is free. */
     void giveUp(final Waiter waiter) {
-        waiter.outage = outage(cycle == null ? "sequencer" : cycle.awaitedServer());
+        waiter.outage = outage(tenure == null ? "sequencer" : tenure.awaitedServer());
         withdraw(waiter);
     }
 
@@ -74,8 +108,11 @@ final class LockSlot implements Task {
     }
 
     void withdraw(final Waiter waiter) {
-        waiters.remove(waiter);
-        waiter.result.complete(null);
+        if (others != null) {
+            others.remove(waiter);
+        }
+        run();
+        waiter.complete(null);
     }
 
     Tenure ownedBy(final Thread thread) {
@@ -89,22 +126,18 @@ final class LockSlot implements Task {
 
     /** Frees the name from a lost tenure whose holder may never unlock it. */
     private void displace() {
-        table.onDisplaced(tenure);
+        table.displaced().add(tenure);
         isDisplaced = true;
     }
 
-    @Override
-    public boolean work(final long nowNs) {
-        boolean hasProgress = false;
-        if (cycle != null) {
-            hasProgress = cycle.work(nowNs);
-            tenure = cycle.tenure();
-        }
+    /** Advances the tenure, and starts the next one when it is done. Returns whether there was progress. */
+    boolean work(final long nowNs) {
+        boolean hasProgress = tenure != null && tenure.work(nowNs);
         if (isOwned()) {
             superviseHolder(nowNs);
         }
         final Waiter next = nextWaiter(nowNs);
-        if (cycle != null && !cycle.isDone()) {
+        if (tenure != null && !tenure.isDone()) {
             return hasProgress;
         }
         if (isDisplaced) {
@@ -115,15 +148,13 @@ final class LockSlot implements Task {
             onClosing();
             isDone = true;
         } else if (!isOwned() && next == null) {
-            table.remove(name, this);
+            table.remove(this);
             isDone = true;
         } else if (!isOwned()) {
-            cycle = table.newCycle(next);
-            ttlNs = next.ttl.toNanos();
-            tenure = null;
+            tenure = table.newTenure(this, next);
             isDisplaced = false;
-            hasProgress |= cycle.work(nowNs);
-            tenure = cycle.tenure();
+            hasProgress |= tenure.work(nowNs);
+            run();
         }
         return hasProgress;
     }
@@ -131,7 +162,8 @@ final class LockSlot implements Task {
     private void superviseHolder(final long nowNs) {
         if (isClosing && !outlivesClose()) {
             tenure.lose(ClientLoop.CLOSED, null);
-        } else if (isClosing && nowNs - closingNs > ttlNs) {
+        } else if (isClosing
+                && hasPassed(closingNs + tenure.waiter.request.ttl().toNanos(), nowNs)) {
             tenure.lose("its leader was still running one TTL after the connection was closed", null);
         }
         tenure.endIfAbandoned();
@@ -141,56 +173,57 @@ final class LockSlot implements Task {
     }
 
     private Waiter firstWaiter() {
-        while (first == null ? !waiters.isEmpty() : first.result.isDone()) {
-            waiters.remove(first);
-            first = waiters.isEmpty() ? null : waiters.iterator().next();
+        while (first != null && first.isDone()) {
+            first = others == null || others.isEmpty()
+                    ? null
+                    : others.iterator().next();
+            if (first != null) {
+                others.remove(first);
+            }
         }
         return first;
     }
 
     private Waiter nextWaiter(final long nowNs) {
         final Waiter next = firstWaiter();
-        // A tryLock() must not wait forever for an earlier cycle that cannot reach the sequencer.
-        if (next != null
-                && next.isTry
-                && cycle != null
-                && !cycle.serves(next)
-                && nowNs - next.createdNs > loop.timeoutNs()) {
-            next.result.completeExceptionally(loop.timedOut("sequencer", name));
+        // A tryLock() must not wait forever for an earlier tenure that cannot reach the sequencer.
+        final boolean isBlockedTry =
+                next != null && next.isTry && tenure != null && (tenure.waiter != next || tenure.isReleasing());
+        if (isBlockedTry && hasPassed(next.createdNs + loop.timeoutNs(), nowNs)) {
+            next.completeExceptionally(loop.timedOut("sequencer", name));
+            run();
         }
         return next;
     }
 
-    @Override
-    public boolean isResting() {
-        return cycle != null && cycle.isResting();
+    boolean isResting() {
+        return isDone || tenure != null && tenure.isResting();
     }
 
-    @Override
-    public boolean isDone() {
+    boolean isDone() {
         return isDone;
     }
 
-    @Override
-    public void onClosing() {
-        waiters.forEach(waiter -> waiter.result.completeExceptionally(loop.closedException()));
-        waiters.clear();
+    /** Fails the waiters, and ends the tenure unless it outlives the close. */
+    void onClosing() {
+        for (Waiter waiter = firstWaiter(); waiter != null; waiter = firstWaiter()) {
+            waiter.completeExceptionally(loop.closedException());
+        }
         if (tenure != null && !outlivesClose()) {
             tenure.lose(ClientLoop.CLOSED, null);
         }
         isClosing = true;
         closingNs = System.nanoTime();
+        run();
     }
 
-    @Override
-    public boolean outlivesClose() {
+    boolean outlivesClose() {
         return tenure != null && tenure.outlivesClose();
     }
 
-    @Override
-    public void onClientGone(final String reason) {
-        if (cycle != null) {
-            cycle.onClientGone(reason);
+    void onClientGone(final String reason) {
+        if (tenure != null) {
+            tenure.onClientGone(reason);
         }
     }
 }

@@ -1,54 +1,53 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.external.LockService;
+import io.fencegate.client.session.Scheduler;
 import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The locks of one connection. A name has an entry only while it is held, awaited or being released. Thread-safe. */
-public final class LockTable {
+/**
+ * The locks of one connection. A name has a {@link LockSlot} only while it is held, awaited or being released. A duty
+ * cycle runs the slots that have something to do, and sweeps a fixed number of the others. Thread-safe.
+ */
+public final class LockTable implements Task {
+    /** The limit on names that are held or awaited. A gateway has as many fences by default. */
+    static final int LOCKS_MAX = 65_536;
+
     /** How long a timed acquire waits past its deadline to learn whether the lock is free. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Below the polling client's 256 pending acquires, so that long waits cannot block free locks. */
-    private static final int QUEUED_MAX = 192;
+    private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int SWEEP_LIMIT = 256;
 
-    /** As many as a connection can hold, and so lose, at once. */
-    private static final int DISPLACED_MAX = 1_024;
-
-    /** Lost tenures that no longer exclude anybody, but that their threads may still unlock. Newest first. */
-    private final Deque<Tenure> displaced = new ArrayDeque<>();
-
-    private final Timers timers;
     private final Map<String, LockSlot> slots = new HashMap<>();
-    private final Semaphore queuePermits = new Semaphore(QUEUED_MAX);
+    private final Scheduler<LockSlot> scheduler = new Scheduler<>();
+    private final Queue<LockSlot> sweepOrder = new ArrayDeque<>();
+    private final DisplacedTenures displaced = new DisplacedTenures();
+    private final Timers timers;
     private final ClientLoop loop;
     private final LockService service;
+    private List<LockSlot> outliving = List.of();
+    private long sweptNs = System.nanoTime();
+    private int unfinishedCount;
+    private int activeCount;
 
-    public LockTable(final ClientLoop loop) {
-        this(loop, null);
-    }
-
-    /**
-     * Creates a table whose locks may come from a lock service.
-     *
-     * @param loop of the connection
-     * @param service that grants the locks, or null for the sequencer
-     */
+    /** {@code service} grants the locks, or is null if the sequencer does. */
     public LockTable(final ClientLoop loop, final LockService service) {
         this.loop = loop;
         this.service = service;
         this.timers = new Timers(loop);
         loop.add(timers);
+        loop.add(this);
     }
 
     public Tenure acquireUninterruptibly(final LockRequest request) {
@@ -82,10 +81,12 @@ public final class LockTable {
 
     /** Withdraws without allocating, or releases what was granted meanwhile. */
     private void abandon(final Waiter waiter) {
-        if (waiter.result.complete(null)) {
-            loop.wake();
-        } else if (!waiter.result.isCompletedExceptionally() && waiter.result.join() != null) {
-            waiter.result.join().release();
+        if (!waiter.complete(null)) {
+            if (!waiter.isCompletedExceptionally() && waiter.join() != null) {
+                waiter.join().release();
+            }
+        } else if (waiter.slot != null) {
+            loop.update(waiter.slot);
         }
     }
 
@@ -105,7 +106,7 @@ public final class LockTable {
             loop.update(() -> {
                 enqueue(waiter);
                 final Runnable cancelTimers = limitWait(waiter, waitNs);
-                waiter.result.whenComplete((tenure, failure) -> {
+                waiter.whenComplete((tenure, failure) -> {
                     cancelTimers.run();
                     // Work under a lock gets its own thread. Thousands of failures at once must not.
                     if (tenure == null || !loop.callbacks().tryExecute(delivery)) {
@@ -113,10 +114,10 @@ public final class LockTable {
                     }
                 });
             });
-        } catch (final IllegalStateException closed) {
+        } catch (final IllegalStateException closedOrFull) {
             // The waiter is in no slot, so the future must find nothing to withdraw.
-            waiter.result.completeExceptionally(closed);
-            future.completeExceptionally(closed);
+            waiter.completeExceptionally(closedOrFull);
+            future.completeExceptionally(closedOrFull);
         }
         return future;
     }
@@ -149,7 +150,7 @@ public final class LockTable {
     private Tenure outcomeOf(final Waiter waiter) {
         final Tenure tenure;
         try {
-            tenure = Futures.join(waiter.result);
+            tenure = Futures.join(waiter);
         } catch (final OutOfMemoryError full) {
             abandon(waiter);
             throw full;
@@ -173,12 +174,7 @@ public final class LockTable {
 
     /** Returns the calling thread's lost tenure that no longer excludes anybody and is not unlocked yet, or null. */
     public Tenure displacedOfCurrentThread(final String name) {
-        return loop.locked(() -> displaced.stream()
-                .filter(tenure -> tenure.owner() == Thread.currentThread()
-                        && tenure.holdCount() > 0
-                        && tenure.grant().resource().equals(name))
-                .findFirst()
-                .orElse(null));
+        return loop.locked(() -> displaced.ofCurrentThread(name));
     }
 
     /** Returns the number of names that use memory. */
@@ -199,50 +195,138 @@ public final class LockTable {
 
     private void enqueue(final Waiter waiter) {
         loop.checkOpen();
-        slots.computeIfAbsent(waiter.request.name(), this::newSlot).add(waiter);
-    }
-
-    private LockSlot newSlot(final String name) {
-        final LockSlot slot = new LockSlot(loop, name, this);
-        loop.add(slot);
-        return slot;
-    }
-
-    void remove(final String name, final LockSlot slot) {
-        slots.remove(name, slot);
-    }
-
-    void onDisplaced(final Tenure tenure) {
-        if (tenure.owner() != null) {
-            displaced.removeIf(old -> old.holdCount() == 0 || !old.owner().isAlive());
-            if (displaced.size() == DISPLACED_MAX) {
-                displaced.removeLast();
-            }
-            displaced.addFirst(tenure);
-        }
-    }
-
-    LockCycle newCycle(final Waiter waiter) {
         final String name = waiter.request.name();
-        return service == null
-                ? new LeaseCycle(loop, name, waiter, queuePermits)
-                : new ExternalCycle(loop, service, name, waiter);
+        LockSlot slot = slots.get(name);
+        if (slot == null) {
+            if (slots.size() >= LOCKS_MAX) {
+                throw new IllegalStateException("This connection holds or awaits too many locks to acquire " + name
+                        + ": limit=" + LOCKS_MAX + ". Release some, or open another connection.");
+            }
+            slot = new LockSlot(loop, name, this);
+            sweepOrder.add(slot);
+            unfinishedCount++;
+            slots.put(name, slot);
+        }
+        slot.add(waiter);
+    }
+
+    @Override
+    public boolean work(final long nowNs) {
+        boolean hasProgress = false;
+        for (int count = scheduler.wakeDue(nowNs); count > 0; count--) {
+            hasProgress |= work(scheduler.takeReady(), nowNs);
+        }
+        if (nowNs - sweptNs >= SWEEP_INTERVAL_NS) {
+            sweptNs = nowNs;
+            hasProgress |= sweep(nowNs);
+        }
+        return hasProgress;
+    }
+
+    /** No event reports that a holder's thread has ended, its handle was collected or its external lock is gone. */
+    private boolean sweep(final long nowNs) {
+        boolean hasProgress = false;
+        int visited = 0;
+        for (int count = sweepOrder.size(); count > 0 && visited < SWEEP_LIMIT; count--) {
+            final LockSlot slot = sweepOrder.remove();
+            if (!slot.isDone()) {
+                sweepOrder.add(slot);
+                hasProgress |= work(slot, nowNs);
+                visited++;
+            }
+        }
+        return hasProgress;
+    }
+
+    private boolean work(final LockSlot slot, final long nowNs) {
+        if (slot.isDone()) {
+            return false;
+        }
+        final boolean hasProgress = slot.work(nowNs);
+        if (slot.isResting() != slot.wasResting) {
+            slot.wasResting = !slot.wasResting;
+            activeCount += slot.wasResting ? -1 : 1;
+        }
+        if (slot.isDone()) {
+            unfinishedCount--;
+            scheduler.cancelTimer(slot);
+        }
+        return hasProgress;
+    }
+
+    @Override
+    public boolean isResting() {
+        return activeCount == 0;
+    }
+
+    @Override
+    public boolean isDone() {
+        return loop.isClosed() && unfinishedCount == 0;
+    }
+
+    @Override
+    public int unfinished() {
+        return unfinishedCount;
+    }
+
+    @Override
+    public int outliving() {
+        return (int) outliving.stream().filter(LockSlot::outlivesClose).count();
+    }
+
+    @Override
+    public void onClosing() {
+        final List<LockSlot> unfinished = unfinishedSlots();
+        unfinished.forEach(LockSlot::onClosing);
+        outliving = unfinished.stream().filter(LockSlot::outlivesClose).toList();
+    }
+
+    /** Also rebuilds the schedule, which a full heap may have left half updated. */
+    @Override
+    public void onClientGone(final String reason) {
+        final List<LockSlot> unfinished = unfinishedSlots();
+        scheduler.restart(unfinished);
+        sweepOrder.clear();
+        sweepOrder.addAll(unfinished);
+        unfinishedCount = unfinished.size();
+        activeCount = (int) unfinished.stream().filter(slot -> !slot.wasResting).count();
+        unfinished.forEach(slot -> slot.onClientGone(reason));
+    }
+
+    private List<LockSlot> unfinishedSlots() {
+        return slots.values().stream().filter(slot -> !slot.isDone()).toList();
+    }
+
+    void remove(final LockSlot slot) {
+        slots.remove(slot.name(), slot);
+    }
+
+    Tenure newTenure(final LockSlot slot, final Waiter waiter) {
+        return service == null ? new LeaseTenure(loop, slot, waiter) : new ExternalTenure(loop, slot, waiter, service);
+    }
+
+    Scheduler<LockSlot> scheduler() {
+        return scheduler;
+    }
+
+    DisplacedTenures displaced() {
+        return displaced;
     }
 
     private void updateIfWaiting(final Waiter waiter, final BiConsumer<LockSlot, Waiter> change) {
         loop.update(() -> {
-            if (!waiter.result.isDone()) {
-                change.accept(slots.get(waiter.request.name()), waiter);
+            if (!waiter.isDone()) {
+                change.accept(waiter.slot, waiter);
             }
         });
     }
 
     private static boolean await(final Waiter waiter, final long waitNs) throws InterruptedException {
         try {
-            waiter.result.get(waitNs, TimeUnit.NANOSECONDS);
+            waiter.get(waitNs, TimeUnit.NANOSECONDS);
             return true;
         } catch (final ExecutionException | TimeoutException noTenure) {
-            return waiter.result.isDone();
+            return waiter.isDone();
         }
     }
 }

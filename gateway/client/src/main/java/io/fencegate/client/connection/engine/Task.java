@@ -13,9 +13,14 @@ interface Task {
     /** The connection is closing: fail all waiters and start to clean up. */
     void onClosing();
 
-    /** Returns whether the task holds a lease for a leader that was still running when the connection closed. */
-    default boolean outlivesClose() {
-        return false;
+    /** Returns how many parts of this task a closing connection has to wait for. */
+    default int unfinished() {
+        return isDone() ? 0 : 1;
+    }
+
+    /** Returns how many of those are leases of leaders that were still running when the connection closed. */
+    default int outliving() {
+        return 0;
     }
 
     /** The polling client is being closed or replaced: drop everything that came from it. */

@@ -1,12 +1,7 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LockLostException;
-import io.fencegate.client.lease.Lease;
-import io.fencegate.client.lease.LeaseKeeper;
-import io.fencegate.client.lease.LeaseListener;
-import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.core.grant.Grant;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -14,47 +9,69 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One holding of a lock under one token. Public methods are thread-safe; the others need the loop's mutex. */
-public final class Tenure {
+/**
+ * One holding of a lock under one token, from the request for it to its release. A subclass gets the lock from its
+ * source and gives it back. This class has what the holder sees: its holds, its writer and its loss.
+ *
+ * <p>Public methods are thread-safe; the others need the loop's mutex.
+ */
+public abstract class Tenure {
     /** How long a lost lock still excludes local threads once its holder has seen the loss, and so may never unlock. */
     private static final long UNLOCK_GRACE_NS = TimeUnit.SECONDS.toNanos(3);
 
+    final ClientLoop loop;
+    final LockSlot slot;
+    final Waiter waiter;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
-    private final Queue<Consumer<? super LockLostException>> lossListeners = new ArrayDeque<>(1);
-    private final Queue<Runnable> endListeners = new ArrayDeque<>(1);
-    private final ClientLoop loop;
-    private final Grant grant;
     private final Holds holds;
-    private final Renewal keeper;
-    private volatile WritePipeline writes;
+    private Grant grant;
+    private volatile LockWriter writes;
+
+    // Each is null until it gets its first listener.
+    private Queue<Consumer<? super LockLostException>> lossListeners;
+    private Queue<Runnable> endListeners;
+
+    private long openedNs;
+    private long lossSeenNs;
     private boolean outlivesClose;
     private boolean isLossSeen;
-    private long lossSeenNs;
-    private boolean isRenewalOverdue;
     private boolean isDisposed;
     private boolean isLossReported;
     private String lossReason;
     private Throwable lossCause;
 
-    Tenure(final ClientLoop loop, final Lease lease, final Waiter waiter) {
+    Tenure(final ClientLoop loop, final LockSlot slot, final Waiter waiter) {
         this.loop = loop;
-        this.grant = lease.grant();
-        this.holds = new Holds(waiter.thread, waiter.caller);
-        this.isRenewalOverdue =
-                System.nanoTime() - lease.firstSentNs() > TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()) / 2;
-        this.keeper = new LeaseRenewal(loop.client().keep(lease, new Renewals()));
-        this.writes =
-                loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;
+        this.slot = slot;
+        this.waiter = waiter;
+        this.holds = new Holds(waiter.owner(), waiter.caller);
     }
 
-    Tenure(final ClientLoop loop, final Grant grant, final Renewal keeper, final Waiter waiter) {
-        this.loop = loop;
-        this.grant = grant;
-        this.holds = new Holds(waiter.thread, waiter.caller);
-        this.keeper = keeper;
-        this.writes =
-                loop.hasGateway() ? new WritePipeline(loop, this, loop.client().openAsync(grant)) : null;
-    }
+    /** Advances as far as possible, and returns whether there was progress. */
+    abstract boolean advance(long nowNs);
+
+    /** Whether a release is in flight, so that not even this tenure's own waiter can get the lock from it. */
+    abstract boolean isReleasing();
+
+    /** Whether nothing can be left of the lock. If the waiter has no result by then, it gets another tenure. */
+    abstract boolean isDone();
+
+    /** Whether the lock is just being held, so that the loop may sleep longer. */
+    abstract boolean isResting();
+
+    /** Returns the server whose response this tenure is waiting for. */
+    abstract String awaitedServer();
+
+    /** Whether the lock is known to be held now. */
+    abstract boolean isConfirmed();
+
+    /** Returns why the lock counts as lost if it is not confirmed. */
+    abstract String unconfirmedReason();
+
+    abstract void stopRenewing();
+
+    /** The client is being closed or replaced: drops everything that came from it. */
+    abstract void onClientGone(String reason);
 
     public Grant grant() {
         return grant;
@@ -65,12 +82,12 @@ public final class Tenure {
     }
 
     public Holds.Hold latestHold() {
-        return loop.locked(holds::latest);
+        return loop.locked(holds, Holds::latest);
     }
 
     /** Returns an object that a handle must reference until it is closed. */
     public Object pin() {
-        return loop.locked(holds::pin);
+        return loop.locked(holds, Holds::pin);
     }
 
     /** Throws if this thread could run alongside another hold of the same tenure. */
@@ -80,9 +97,9 @@ public final class Tenure {
         }
     }
 
-    public WritePipeline writes() {
+    public LockWriter writes() {
         loop.checkGateway();
-        final WritePipeline current = writes;
+        final LockWriter current = writes;
         if (current == null) {
             throw lostException();
         }
@@ -90,15 +107,17 @@ public final class Tenure {
     }
 
     public boolean isHeld() {
-        return loop.locked(() -> {
-            // Checked here too, since after a pause this thread may run before the loop does.
-            if (loop.isDamaged()) {
-                lose(ClientLoop.DAMAGED, null);
-            } else if (!keeper.isConfirmed()) {
-                onUnconfirmed();
-            }
-            return holds.count() > 0 && lossReason == null;
-        });
+        return loop.locked(this, Tenure::checkConfirmation);
+    }
+
+    /** Checked by the holder too, since after a pause its thread may run before the loop does. */
+    private boolean checkConfirmation() {
+        if (loop.isDamaged()) {
+            lose(ClientLoop.DAMAGED, null);
+        } else if (!isConfirmed()) {
+            onUnconfirmed();
+        }
+        return holds.count() > 0 && lossReason == null;
     }
 
     /** Like {@link #isHeld()}, for a holder that may skip its unlock if the result is false. */
@@ -140,6 +159,7 @@ public final class Tenure {
         return loop.locked(() -> {
             final boolean previous = outlivesClose;
             outlivesClose = value;
+            wake();
             return previous;
         });
     }
@@ -147,7 +167,7 @@ public final class Tenure {
     /** Runs an action in the background when the tenure is lost or released. */
     public void onEnded(final Runnable action) {
         loop.update(() -> {
-            endListeners.add(action);
+            endListeners = with(endListeners, action);
             if (lossReason != null || isDisposed) {
                 notifyEnded();
             }
@@ -159,7 +179,7 @@ public final class Tenure {
             if (lossReason != null) {
                 notifyLost(listener);
             } else {
-                lossListeners.add(listener);
+                lossListeners = with(lossListeners, listener);
             }
         });
     }
@@ -192,6 +212,7 @@ public final class Tenure {
         if (holds.count() == 0) {
             return false;
         }
+        wake();
         if (holds.remove(hold)) {
             loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.MISUSE, sharedHoldsMessage());
         }
@@ -225,7 +246,7 @@ public final class Tenure {
 
     /** Whether the holder has seen the loss, and has had the time to unlock. */
     boolean isUnlockOverdue(final long nowNs) {
-        return isLossSeen && nowNs - lossSeenNs > UNLOCK_GRACE_NS;
+        return isLossSeen && slot.hasPassed(lossSeenNs + UNLOCK_GRACE_NS, nowNs);
     }
 
     /** Ends the tenure if nobody is left who could unlock it. */
@@ -249,35 +270,60 @@ public final class Tenure {
         if (!isLossSeen) {
             isLossSeen = true;
             lossSeenNs = System.nanoTime();
+            wake();
         }
     }
 
-    boolean isKept() {
-        return keeper.isKeeping();
+    /** Starts to raise the fence for a new grant. */
+    final void open(final Grant granted, final long nowNs) {
+        grant = granted;
+        openedNs = nowNs;
+        isDisposed = false;
+        writes = loop.hasGateway() ? new LockWriter(loop, this, granted, slot) : null;
     }
 
-    boolean isOpen() {
+    final boolean isOpen() {
         return writes == null || writes.isOpen();
+    }
+
+    final boolean isOpenOverdue(final long nowNs) {
+        return slot.hasPassed(openedNs + loop.timeoutNs(), nowNs);
+    }
+
+    /** Whether the waiter may not wait, and the timeout has passed since its call. */
+    final boolean isTryOverdue(final long nowNs) {
+        return waiter.isTry && slot.hasPassed(waiter.createdNs + loop.timeoutNs(), nowNs);
+    }
+
+    final void onRenewed(final Grant renewed) {
+        if (writes != null) {
+            writes.onRenewed(renewed);
+        }
+    }
+
+    final void wake() {
+        slot.run();
     }
 
     FencegateException stopCause() {
         return writes == null ? null : writes.stopCause();
     }
 
-    /** Gives the lock to a waiter if the fence is raised and the lease is not about to run out. */
-    boolean tryBegin(final Waiter waiter) {
-        if (!isOpen() || !keeper.isConfirmed() || isRenewalOverdue) {
+    /** Gives the lock to the waiter, if the fence is raised and the lock is confirmed. */
+    final boolean tryBegin() {
+        if (!isOpen() || !isConfirmed()) {
             return false;
         }
         holds.add();
-        if (!waiter.result.complete(this)) {
+        if (!waiter.complete(this)) {
             holds.clear();
         }
         return true;
     }
 
-    boolean work(final long nowNs) {
-        return writes != null && writes.work(nowNs);
+    final boolean work(final long nowNs) {
+        final boolean hasWritten = writes != null && writes.work(nowNs);
+        return advance(nowNs) || hasWritten;
     }
 
     boolean isOver() {
@@ -285,7 +331,7 @@ public final class Tenure {
     }
 
     boolean isWriting() {
-        return writes != null && !writes.isIdle();
+        return writes != null && writes.hasPending();
     }
 
     /** Like {@link #dispose()}, it resumes where a full heap interrupted an earlier call. */
@@ -297,11 +343,12 @@ public final class Tenure {
         if (lossReason == null || isLossReported) {
             return;
         }
+        wake();
         if (owner() == null) {
             onLossSeen();
         }
-        keeper.stop();
-        while (!lossListeners.isEmpty()) {
+        stopRenewing();
+        while (lossListeners != null && !lossListeners.isEmpty()) {
             notifyLost(lossListeners.peek());
             lossListeners.remove();
         }
@@ -313,13 +360,16 @@ public final class Tenure {
                             ClientLog.Topic.LOST_LOCK,
                             lostException().getMessage());
         }
+        if (waiter.request.hasLossListeners()) {
+            notifyLost(waiter.request::notifyLost);
+        }
         isLossReported = true;
     }
 
     void dispose() {
         if (!isDisposed) {
             notifyEnded();
-            keeper.stop();
+            stopRenewing();
             if (writes != null) {
                 writes.close();
             }
@@ -328,18 +378,24 @@ public final class Tenure {
     }
 
     private void notifyEnded() {
-        while (!endListeners.isEmpty()) {
+        while (endListeners != null && !endListeners.isEmpty()) {
             loop.callbacks().execute(endListeners.peek());
             endListeners.remove();
         }
+    }
+
+    private static <T> Queue<T> with(final Queue<T> listeners, final T listener) {
+        final Queue<T> all = listeners == null ? new ArrayDeque<>(1) : listeners;
+        all.add(listener);
+        return all;
     }
 
     void onReleased() {
         released.complete(null);
     }
 
-    private void onUnconfirmed() {
-        lose(keeper.lossReason(), null);
+    final void onUnconfirmed() {
+        lose(unconfirmedReason(), null);
     }
 
     private void notifyLost(final Consumer<? super LockLostException> listener) {
@@ -349,50 +405,5 @@ public final class Tenure {
 
     private LockLostException lostException() {
         return new LockLostException(grant.resource(), grant.token(), lossReason, lossCause);
-    }
-
-    /** Receives the keeper's events. */
-    private final class Renewals implements LeaseListener {
-        @Override
-        public void onRenewed(final Lease lease) {
-            isRenewalOverdue = false;
-        }
-
-        @Override
-        public void onDanger(final Lease lease, final long remainingNs) {
-            isRenewalOverdue = true;
-        }
-
-        @Override
-        public void onUnconfirmed(final Lease lease) {
-            Tenure.this.onUnconfirmed();
-        }
-
-        @Override
-        public void onLost(final LeaseLoss loss) {
-            lose("its lease expired or was revoked", new LeaseLostException(loss));
-        }
-    }
-
-    private record LeaseRenewal(LeaseKeeper keeper) implements Renewal {
-        @Override
-        public boolean isKeeping() {
-            return keeper.isKeeping();
-        }
-
-        @Override
-        public boolean isConfirmed() {
-            return keeper.isConfirmed();
-        }
-
-        @Override
-        public String lossReason() {
-            return "the sequencer confirmed no renewal within the TTL";
-        }
-
-        @Override
-        public void stop() {
-            keeper.close();
-        }
     }
 }

@@ -3,25 +3,23 @@ package io.fencegate.client.connection.engine;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.NotReachableException;
 import io.fencegate.client.error.StaleTokenException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** A request for a lock. Guarded by the loop's mutex. */
-final class Waiter {
-    /** The thread that will own the lock, or null if the lock is not reentrant. */
-    final Thread thread;
-
+/**
+ * A request for a lock. It completes with the tenure, or with null if the lock is taken and the caller may not wait. The
+ * fields are guarded by the loop's mutex.
+ */
+final class Waiter extends CompletableFuture<Tenure> {
     /** The thread that receives the lock, or null for an asynchronous request. */
     final Thread caller;
 
-    /** Completes with the tenure, or with null if the lock is taken and the caller may not wait. */
-    final CompletableFuture<Tenure> result = new CompletableFuture<>();
-
     final long createdNs = System.nanoTime();
     final LockRequest request;
-    final Duration ttl;
     final boolean isTry;
     boolean mayWait;
+
+    /** Null until the request is queued. */
+    LockSlot slot;
 
     /** Set before a null result that is due to an unreachable server, and not to another holder. */
     NotReachableException outage;
@@ -29,12 +27,15 @@ final class Waiter {
     private long floorSeen;
 
     Waiter(final LockRequest request, final boolean mayWait, final Thread caller) {
-        this.thread = request.isReentrant() ? caller : null;
         this.caller = caller;
         this.request = request;
-        this.ttl = request.ttl();
         this.isTry = !mayWait;
         this.mayWait = mayWait;
+    }
+
+    /** Returns the thread that will own the lock, or null if the lock is not reentrant. */
+    Thread owner() {
+        return request.isReentrant() ? caller : null;
     }
 
     /**

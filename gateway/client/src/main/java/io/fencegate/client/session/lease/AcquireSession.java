@@ -36,9 +36,9 @@ public final class AcquireSession {
     private LeaseCommand renew;
     private LeaseCommand decisive;
     private State state = State.ACQUIRING;
-    private boolean isGivenUp;
-    private boolean isHurried;
-    private boolean isAskedAgain;
+    private boolean isCancelRequested;
+    private boolean isDeadlineShortened;
+    private boolean isResubmitted;
 
     /**
      * An acquire that was begun.
@@ -56,7 +56,12 @@ public final class AcquireSession {
 
     /** The caller gives up. */
     public void giveUp() {
-        isGivenUp = true;
+        isCancelRequested = true;
+    }
+
+    /** {@return whether the caller has given up, and the sequencer has not refused to cancel} */
+    public boolean isCancelRequested() {
+        return isCancelRequested;
     }
 
     /**
@@ -69,7 +74,7 @@ public final class AcquireSession {
     public LeaseCommand next(final long nowNs) {
         switch (state) {
             case ACQUIRING:
-                return acquire.isDone() ? onAcquired() : cancelIfGivenUp(nowNs);
+                return acquire.isDone() ? onAcquired() : cancelIfRequested(nowNs);
             case CANCELLING:
                 return acquire.isDone() ? onAcquired() : onCancelled();
             case RENEWING:
@@ -80,17 +85,18 @@ public final class AcquireSession {
         }
     }
 
-    private LeaseCommand cancelIfGivenUp(final long nowNs) {
-        if (!isGivenUp) {
+    private LeaseCommand cancelIfRequested(final long nowNs) {
+        if (!isCancelRequested) {
             return null;
         }
-        if (!acquire.pace().isSent() && !isAskedAgain) {
+        if (!acquire.pace().isSent() && !isResubmitted) {
             state = State.CANCELLED;
             return null;
         }
-        if (!isHurried) {
-            isHurried = true;
+        if (!isDeadlineShortened) {
+            isDeadlineShortened = true;
             acquire.pace().shorten(nowNs + callTimeoutNs);
+            acquire.onChanged();
         }
         if (!acquire.isQueued()) {
             // Asked before the sequencer has taken up the acquire, it might end nothing, and the acquire come later.
@@ -113,9 +119,10 @@ public final class AcquireSession {
         } else {
             // It no longer waits: what became of it, the sequencer says if it is asked again.
             state = State.ACQUIRING;
-            isGivenUp = cancel.answer().verdict() == LeaseVerdict.NOT_WAITING;
+            isCancelRequested = cancel.answer().verdict() == LeaseVerdict.NOT_WAITING;
             acquire.answer().forgetPlace();
             acquire.pace().hurry();
+            acquire.onChanged();
         }
         return null;
     }
@@ -128,14 +135,14 @@ public final class AcquireSession {
                     : null;
         }
         final LeaseVerdict verdict = outcome().verdict();
-        if (verdict == LeaseVerdict.REQUEST_TOO_OLD && !isAskedAgain) {
-            return askAgain();
+        if (verdict == LeaseVerdict.REQUEST_TOO_OLD && !isResubmitted) {
+            return resubmit();
         }
-        if (verdict == LeaseVerdict.WAIT_CANCELLED && isGivenUp) {
+        if (verdict == LeaseVerdict.WAIT_CANCELLED && isCancelRequested) {
             state = State.CANCELLED;
         } else if (verdict != LeaseVerdict.GRANTED) {
             state = State.REFUSED;
-        } else if (outcome().mustRenew() && !isGivenUp) {
+        } else if (outcome().mustRenew() && !isCancelRequested) {
             state = State.RENEWING;
             renew = LeaseCommand.renew(requestIds.next(), grant(), acquire.ttlMs());
             return renew;
@@ -146,10 +153,10 @@ public final class AcquireSession {
     }
 
     /** The sequencer answered, and has forgotten how: a client that was granted the lease gets its own grant again. */
-    private LeaseCommand askAgain() {
+    private LeaseCommand resubmit() {
         state = State.ACQUIRING;
-        isAskedAgain = true;
-        isHurried = false;
+        isResubmitted = true;
+        isDeadlineShortened = false;
         acquire = LeaseCommand.acquire(
                 acquire.clientId(), requestIds.next(), acquire.resource(), acquire.ttlMs(), acquire.waitMs());
         decisive = acquire;

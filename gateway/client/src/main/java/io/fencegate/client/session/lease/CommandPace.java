@@ -1,41 +1,31 @@
 package io.fencegate.client.session.lease;
 
-import io.fencegate.client.session.RetryTimer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When one command is sent: at once on each new connection and to each new leader, and again after a silence, which
- * grows. A command that the sequencer has taken up, as it waits in a queue, is repeated at a slow pace: the push of its
- * answer may have been lost. One that came too early, because the sequencer does not take commands yet, is repeated
- * after a short pause.
+ * When one command is sent: at once to each new session or leader, and again after a timeout that doubles. A queued
+ * acquire is repeated at a slow, steady rate, because the sequencer's notice of its grant may be lost. A command that
+ * reached the sequencer before it accepts commands is repeated after a short pause.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class CommandPace {
-    /** Pause before a command that came too early is sent again, in nanoseconds. */
+    /** The pause before a command that came too early is sent again. */
     static final long EARLY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private RetryTimer retry;
-    private RetryTimer retryQueued;
+    private long attemptFirstNs;
+    private long attemptNs;
+    private long resendNs;
     private long deadlineNs = LeaseCommand.NO_DEADLINE;
     private long sentEpoch;
     private long firstSentNs;
-    private long earlyUntilNs;
-    private boolean isEarly;
     private boolean isSent;
+    private boolean wasQueued;
 
     CommandPace() {}
 
-    /**
-     * Begins.
-     *
-     * @param retryTimer of its repeats
-     * @param retryQueuedTimer of its repeats while it waits in a queue
-     * @param untilNs when its time is over, or NO_DEADLINE
-     */
-    void begin(final RetryTimer retryTimer, final RetryTimer retryQueuedTimer, final long untilNs) {
-        retry = retryTimer;
-        retryQueued = retryQueuedTimer;
+    void begin(final long firstNs, final long untilNs) {
+        attemptFirstNs = firstNs;
         deadlineNs = untilNs;
     }
 
@@ -43,61 +33,67 @@ public final class CommandPace {
         return deadlineNs != LeaseCommand.NO_DEADLINE;
     }
 
+    long deadlineNs() {
+        return deadlineNs;
+    }
+
+    long resendNs() {
+        return resendNs;
+    }
+
     boolean isOver(final long nowNs) {
-        return deadlineNs != LeaseCommand.NO_DEADLINE && nowNs - deadlineNs >= 0;
+        return isBounded() && nowNs - deadlineNs >= 0;
     }
 
     boolean isDue(final long nowNs, final long epoch) {
-        return epoch != sentEpoch || retry.isExpired(nowNs) || isEarly && nowNs - earlyUntilNs >= 0;
+        return epoch != sentEpoch || nowNs - resendNs >= 0;
     }
 
-    void onSent(final long nowNs, final long realNs, final long epoch) {
-        if (epoch != sentEpoch) {
-            retry.start(nowNs);
-        } else {
-            retry.again(nowNs);
-        }
+    void onSent(final long nowNs, final long realNs, final long epoch, final long callTimeoutNs) {
+        final long longestNs = wasQueued ? LeaseSession.REPEAT_QUEUED_NS : Math.max(attemptFirstNs, callTimeoutNs);
+        attemptNs = epoch != sentEpoch ? attemptFirstNs : Math.min(longestNs, attemptNs * 2);
+        resendNs = nowNs + attemptNs;
+        sentEpoch = epoch;
         if (!isSent) {
             isSent = true;
             firstSentNs = realNs;
         }
-        sentEpoch = epoch;
-        isEarly = false;
     }
 
-    void onQueued(final long nowNs) {
-        retry = retryQueued;
-        retry.start(nowNs);
+    void onQueued(final long nowNs, final long intervalNs) {
+        wasQueued = true;
+        attemptFirstNs = intervalNs;
+        attemptNs = intervalNs;
+        resendNs = nowNs + intervalNs;
     }
 
     void onEarly(final long nowNs) {
-        isEarly = true;
-        earlyUntilNs = nowNs + EARLY_PAUSE_NS;
+        resendNs += Math.min(0, nowNs + EARLY_PAUSE_NS - resendNs);
     }
 
-    /** It is to be sent again as soon as can be. */
+    /** Makes the command due at once. */
     void hurry() {
         sentEpoch = 0;
     }
 
-    /** It is given more time. @param untilNs when its time is over */
+    /** Moves the deadline. */
     void extend(final long untilNs) {
         deadlineNs = untilNs;
     }
 
-    /** It is given no more time than this. @param untilNs when its time is over at the latest */
+    /** Moves the deadline, unless it is earlier already. */
     void shorten(final long untilNs) {
-        if (deadlineNs == LeaseCommand.NO_DEADLINE || untilNs - deadlineNs < 0) {
+        if (!isBounded() || untilNs - deadlineNs < 0) {
             deadlineNs = untilNs;
         }
     }
 
-    /** Whether it was ever sent. @return true from then on */
+    /** {@return whether the command has been sent at least once} */
     public boolean isSent() {
         return isSent;
     }
 
-    /** When it was sent for the first time. @return by the process's monotonic clock, in nanoseconds */
+    /** {@return when the command was first sent, in nanoseconds of the monotonic clock} */
     public long firstSentNs() {
         return firstSentNs;
     }

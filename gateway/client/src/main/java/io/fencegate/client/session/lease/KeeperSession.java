@@ -30,9 +30,9 @@ public final class KeeperSession {
 
     private static final int JITTER_PARTS = 10;
 
-    private final List<LeaseCommand> observed = new ArrayList<>();
     private final Jitter jitter;
     private final long ttlNs;
+    private List<LeaseCommand> observed = List.of();
     private Grant grant;
     private long remainingMs;
     private long firstSentNs;
@@ -40,11 +40,11 @@ public final class KeeperSession {
     private long confirmedUntilNs;
     private long renewAtNs;
     private boolean isRenewalOvertaken;
-    private boolean isRenewedNews;
-    private boolean isDangerTold;
-    private boolean isUnconfirmedTold;
+    private boolean isRenewalUnreported;
+    private boolean isDangerReported;
+    private boolean isUnconfirmedReported;
     private LeaseLoss loss;
-    private boolean isLossTold;
+    private boolean isLossReported;
 
     /**
      * Keeps a lease. Its first renewal is due at once, however young the grant is.
@@ -75,13 +75,39 @@ public final class KeeperSession {
      * @return null if none is due, or one is under way
      */
     public LeaseCommand next(final long nowNs, final RequestIds requestIds) {
-        takeAnswer(nowNs);
-        if (loss != null || renew != null || nowNs - renewAtNs < 0) {
+        if (!isRenewalDue(nowNs)) {
             return null;
         }
         isRenewalOvertaken = isShortening();
         renew = LeaseCommand.renew(requestIds.next(), grant, grant.ttlMs());
         return renew;
+    }
+
+    /** Applies the responses so far, and returns whether {@link #next} would return a renewal. */
+    public boolean isRenewalDue(final long nowNs) {
+        takeResponses(nowNs);
+        return loss == null && renew == null && nowNs - renewAtNs >= 0;
+    }
+
+    /** Makes the first renewal due after a third of the TTL, like the later ones. */
+    public void deferFirstRenewal() {
+        renewAtNs = regularRenewalNs();
+    }
+
+    private long regularRenewalNs() {
+        return confirmedUntilNs - ttlNs + ttlNs / 3 - jitter.draw(ttlNs / 3 / JITTER_PARTS);
+    }
+
+    /** Returns the time until the clock alone brings a renewal or an event, at most a TTL. */
+    public long quietNs(final long nowNs) {
+        long quietNs = ttlNs;
+        if (renew == null && renewAtNs - nowNs > 0) {
+            quietNs = Math.min(quietNs, renewAtNs - nowNs);
+        }
+        if (!isUnconfirmedReported) {
+            quietNs = Math.min(quietNs, confirmedUntilNs - nowNs - (isDangerReported ? 0 : ttlNs / 3));
+        }
+        return quietNs;
     }
 
     /**
@@ -95,13 +121,16 @@ public final class KeeperSession {
         if (command == renew || !concernsLease(command)) {
             return;
         }
+        if (observed.isEmpty()) {
+            observed = new ArrayList<>();
+        }
         observed.add(command);
         if (shortens(command)) {
             final long sentNs = command.pace().isSent() ? command.pace().firstSentNs() : nowNs;
             final long untilNs = sentNs + TimeUnit.MILLISECONDS.toNanos(Math.max(0, command.ttlMs()));
             confirmedUntilNs += Math.min(0, untilNs - confirmedUntilNs);
             isRenewalOvertaken = true;
-            isRenewedNews = false;
+            isRenewalUnreported = false;
         }
     }
 
@@ -130,7 +159,7 @@ public final class KeeperSession {
         return false;
     }
 
-    private void takeObservedAnswers(final long nowNs) {
+    private void takeObservedResponses(final long nowNs) {
         for (int i = observed.size() - 1; i >= 0 && loss == null; i--) {
             if (!observed.get(i).isInFlight()) {
                 onObservedEnded(observed.remove(i), nowNs);
@@ -163,31 +192,31 @@ public final class KeeperSession {
      * @return NONE if there is no more
      */
     public KeeperNews news(final long nowNs) {
-        takeAnswer(nowNs);
+        takeResponses(nowNs);
         if (loss != null) {
-            final boolean isNews = !isLossTold;
-            isLossTold = true;
-            return isNews ? KeeperNews.LOST : KeeperNews.NONE;
+            final boolean isFirst = !isLossReported;
+            isLossReported = true;
+            return isFirst ? KeeperNews.LOST : KeeperNews.NONE;
         }
-        if (isRenewedNews) {
-            isRenewedNews = false;
+        if (isRenewalUnreported) {
+            isRenewalUnreported = false;
             return KeeperNews.RENEWED;
         }
         final long leftNs = confirmedUntilNs - nowNs;
-        if (leftNs <= 0 && !isUnconfirmedTold) {
-            isUnconfirmedTold = true;
-            isDangerTold = true;
+        if (leftNs <= 0 && !isUnconfirmedReported) {
+            isUnconfirmedReported = true;
+            isDangerReported = true;
             return KeeperNews.UNCONFIRMED;
         }
-        if (leftNs > 0 && leftNs <= ttlNs / 3 && !isDangerTold) {
-            isDangerTold = true;
+        if (leftNs > 0 && leftNs <= ttlNs / 3 && !isDangerReported) {
+            isDangerReported = true;
             return KeeperNews.DANGER;
         }
         return KeeperNews.NONE;
     }
 
-    private void takeAnswer(final long nowNs) {
-        takeObservedAnswers(nowNs);
+    private void takeResponses(final long nowNs) {
+        takeObservedResponses(nowNs);
         if (loss != null || renew == null || !renew.isDone()) {
             return;
         }
@@ -216,13 +245,13 @@ public final class KeeperSession {
         remainingMs = answer.remainingMs();
         // A repeated renewal is answered with what is left by then of the time that the first one gave.
         confirmedUntilNs = nowNs + Math.min(firstSentNs + ttlNs - nowNs, leftNs());
-        final long dueNs = confirmedUntilNs - ttlNs + ttlNs / 3 - jitter.draw(ttlNs / 3 / JITTER_PARTS);
+        final long dueNs = regularRenewalNs();
         final long soonestNs = Math.max(nowNs, firstSentNs + attemptNs());
         renewAtNs = dueNs - soonestNs > 0 ? dueNs : soonestNs;
         if (confirmedUntilNs - nowNs > 0) {
-            isRenewedNews = true;
-            isUnconfirmedTold = false;
-            isDangerTold = false;
+            isRenewalUnreported = true;
+            isUnconfirmedReported = false;
+            isDangerReported = false;
         }
     }
 

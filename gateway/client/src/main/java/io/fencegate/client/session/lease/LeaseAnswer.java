@@ -13,10 +13,11 @@ import java.util.List;
  * <p>One thread.
  */
 public final class LeaseAnswer {
+    private final LeaseCommand command;
     private LeaseVerdict verdict;
     private boolean isFinal;
     private boolean wasQueued;
-    private boolean isNews;
+    private boolean isQueueUpdated;
     private boolean isEarly;
     private int place;
     private long token;
@@ -26,17 +27,28 @@ public final class LeaseAnswer {
     private long holder;
     private HolderIdentity holderIdentity = HolderIdentity.UNKNOWN;
     private LeaseEnd end = LeaseEnd.UNKNOWN;
-    private long revision;
-    private long termOffset;
-    private LeaseState state;
-    private LiveKeys keys;
-    private SequencerLimits limits;
-    private List<HeldLease> page = List.of();
-    private String pageLast;
-    private List<AccessRule> rules = List.of();
-    private boolean hasMore;
 
-    LeaseAnswer() {}
+    /** What only the responses to operator calls and queries carry. The others share one empty instance. */
+    private Details details = Details.NONE;
+
+    /** The rarely used fields. */
+    private static final class Details {
+        private static final Details NONE = new Details();
+
+        private long revision;
+        private long termOffset;
+        private LeaseState state;
+        private LiveKeys keys;
+        private SequencerLimits limits;
+        private List<HeldLease> page = List.of();
+        private String pageLast;
+        private List<AccessRule> rules = List.of();
+        private boolean hasMore;
+    }
+
+    LeaseAnswer(final LeaseCommand command) {
+        this.command = command;
+    }
 
     /**
      * The lease is the caller's.
@@ -64,13 +76,15 @@ public final class LeaseAnswer {
     public void onQueued(final int placeInQueue) {
         verdict = LeaseVerdict.QUEUED;
         wasQueued = true;
-        isNews = true;
+        isQueueUpdated = true;
+        command.onChanged();
         place = placeInQueue;
     }
 
     /** The sequencer does not take commands yet: the answer is still to come, and the command to be repeated. */
     public void onNotFounded() {
         isEarly = true;
+        command.onChanged();
     }
 
     /**
@@ -126,14 +140,14 @@ public final class LeaseAnswer {
      */
     public void onPage(final List<HeldLease> leases, final String last) {
         end(null);
-        page = leases;
-        pageLast = last;
+        ownDetails().page = leases;
+        ownDetails().pageLast = last;
     }
 
     /** A resource was described. @param described who holds it */
     public void onDescribed(final LeaseState described) {
         end(null);
-        state = described;
+        ownDetails().state = described;
     }
 
     /**
@@ -147,31 +161,31 @@ public final class LeaseAnswer {
         end(LeaseVerdict.REVOKED);
         token = freshToken;
         seal = freshSeal;
-        state = revoked;
+        ownDetails().state = revoked;
     }
 
     /** The next token is above the one told. @param answer FLOOR_RAISED or FLOOR_KEPT @param offset of the terms now */
     public void onFloor(final LeaseVerdict answer, final long offset) {
         end(answer);
-        termOffset = offset;
+        ownDetails().termOffset = offset;
     }
 
     /** Which keys are live was told, maybe after a change. @param live keys now */
     public void onKeys(final LiveKeys live) {
         end(null);
-        keys = live;
+        ownDetails().keys = live;
     }
 
     /** The limits were told, maybe after a change. @param now the limits */
     public void onLimits(final SequencerLimits now) {
         end(null);
-        limits = now;
+        ownDetails().limits = now;
     }
 
     /** The watch stands. @param events that happened so far */
     public void onWatching(final long events) {
         end(null);
-        revision = events;
+        ownDetails().revision = events;
     }
 
     /**
@@ -183,9 +197,9 @@ public final class LeaseAnswer {
      */
     public void onAccess(final long changes, final List<AccessRule> some, final boolean more) {
         end(null);
-        revision = changes;
-        rules = some;
-        hasMore = more;
+        ownDetails().revision = changes;
+        ownDetails().rules = some;
+        ownDetails().hasMore = more;
     }
 
     /** The place in the queue is told no more: until the sequencer says it again, it is not known. */
@@ -197,6 +211,14 @@ public final class LeaseAnswer {
     private void end(final LeaseVerdict answer) {
         verdict = answer;
         isFinal = true;
+        command.onChanged();
+    }
+
+    private Details ownDetails() {
+        if (details == Details.NONE) {
+            details = new Details();
+        }
+        return details;
     }
 
     /** Whether it is the last word. @return true from then on */
@@ -210,10 +232,10 @@ public final class LeaseAnswer {
     }
 
     /** Whether the sequencer was heard of without a last word. @return true once for each time */
-    boolean takeNews() {
-        final boolean news = isNews;
-        isNews = false;
-        return news;
+    boolean takeQueueUpdate() {
+        final boolean isUpdated = isQueueUpdated;
+        isQueueUpdated = false;
+        return isUpdated;
     }
 
     /**
@@ -279,46 +301,46 @@ public final class LeaseAnswer {
 
     /** Rules of who may do what. @return in their order */
     public List<AccessRule> rules() {
-        return rules;
+        return details.rules;
     }
 
     /** Lease events so far, when a watch was set up; changes of the rules, where rules are told. @return the count */
     public long revision() {
-        return revision;
+        return details.revision;
     }
 
     /** What is added to the leadership term, where a floor was asked for. @return a multiple of 2^16 */
     public long termOffset() {
-        return termOffset;
+        return details.termOffset;
     }
 
     /** Who holds the described resource, or held the revoked lease. @return null in any other answer */
     public LeaseState state() {
-        return state;
+        return details.state;
     }
 
     /** The live keys. @return null in any other answer */
     public LiveKeys keys() {
-        return keys;
+        return details.keys;
     }
 
     /** The limits of the lease table. @return null in any other answer */
     public SequencerLimits limits() {
-        return limits;
+        return details.limits;
     }
 
     /** The listed leases. @return in the order of their names */
     public List<HeldLease> page() {
-        return page;
+        return details.page;
     }
 
     /** Where the next page of leases begins. @return the name before it; null if the page is the last one */
     public String pageLast() {
-        return pageLast;
+        return details.pageLast;
     }
 
     /** Whether there are rules behind the page. @return true if so */
     public boolean hasMore() {
-        return hasMore;
+        return details.hasMore;
     }
 }

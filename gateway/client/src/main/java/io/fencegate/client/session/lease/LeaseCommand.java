@@ -1,5 +1,6 @@
 package io.fencegate.client.session.lease;
 
+import io.fencegate.client.session.Scheduler;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.Grant;
@@ -10,7 +11,7 @@ import io.fencegate.core.grant.Grant;
  *
  * <p>One thread.
  */
-public final class LeaseCommand {
+public final class LeaseCommand extends Scheduler.Entry {
     /** For commands that are repeated until they are answered. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
@@ -23,17 +24,24 @@ public final class LeaseCommand {
     private final long token;
     private final long ttlMs;
     private final long waitMs;
-    private final LeaseAnswer answer = new LeaseAnswer();
+    private final LeaseAnswer answer = new LeaseAnswer(this);
     private final CommandPace pace = new CommandPace();
 
-    // Set by what makes the command, and never again.
+    // The factory methods set these once.
     private long referredId;
-    private String after = "";
-    private AccessRule rule = NO_RULE;
     private boolean isAllowed;
-    private Fence proven;
-    private KeyChange change;
-    private SequencerLimits limits;
+
+    /** The argument that only one kind of command has, such as the rule of {@code CHANGE_ACCESS}; or null. */
+    private Object argument;
+
+    // These belong to the LeaseSession that tracks this command.
+    LeaseSession session;
+    Owner owner;
+    LeaseCommand previous;
+    LeaseCommand next;
+    boolean isAwaitingSend;
+    boolean isCountedAsQueued;
+    boolean isCountedAsRepeat;
 
     private boolean isTimedOut;
     private boolean isForgotten;
@@ -111,7 +119,7 @@ public final class LeaseCommand {
     public static LeaseCommand list(
             final long clientId, final long requestId, final String prefix, final String after) {
         final LeaseCommand command = new LeaseCommand(CommandKind.LIST, clientId, requestId, prefix);
-        command.after = after;
+        command.argument = after;
         return command;
     }
 
@@ -159,7 +167,7 @@ public final class LeaseCommand {
             final long clientId, final long requestId, final String resource, final Fence proven) {
         final LeaseCommand command =
                 new LeaseCommand(CommandKind.RAISE_FLOOR, clientId, requestId, resource, proven.token(), 0, 0);
-        command.proven = proven;
+        command.argument = proven;
         return command;
     }
 
@@ -199,7 +207,7 @@ public final class LeaseCommand {
         final LeaseCommand command = new LeaseCommand(CommandKind.CHANGE_ACCESS, clientId, requestId, rule.prefix());
         command.referredId = revision;
         command.isAllowed = isAllowed;
-        command.rule = rule;
+        command.argument = rule;
         return command;
     }
 
@@ -232,7 +240,7 @@ public final class LeaseCommand {
      */
     public static LeaseCommand changeKey(final long clientId, final long requestId, final KeyChange change) {
         final LeaseCommand command = new LeaseCommand(CommandKind.CHANGE_KEY, clientId, requestId, "");
-        command.change = change;
+        command.argument = change;
         return command;
     }
 
@@ -251,7 +259,7 @@ public final class LeaseCommand {
      */
     public static LeaseCommand changeLimits(final long clientId, final long requestId, final SequencerLimits limits) {
         final LeaseCommand command = new LeaseCommand(CommandKind.CHANGE_LIMITS, clientId, requestId, "");
-        command.limits = limits;
+        command.argument = limits;
         return command;
     }
 
@@ -307,7 +315,7 @@ public final class LeaseCommand {
 
     /** The rule that is to be changed. @return with empty names if it is not about that */
     public AccessRule rule() {
-        return rule;
+        return argument instanceof AccessRule rule ? rule : NO_RULE;
     }
 
     /** Whether rights are given. @return false if they are taken, or it is not about that */
@@ -317,22 +325,22 @@ public final class LeaseCommand {
 
     /** Last name of the page before. @return empty for the first page */
     public String after() {
-        return after;
+        return argument instanceof String after ? after : "";
     }
 
     /** The grant that a gateway has proven to have opened. @return null if it is not about that */
     public Fence proven() {
-        return proven;
+        return argument instanceof Fence proven ? proven : null;
     }
 
     /** What to do with a key. @return null if it is not about that */
     public KeyChange change() {
-        return change;
+        return argument instanceof KeyChange change ? change : null;
     }
 
     /** The limits as they shall be. @return null if it is not about that */
     public SequencerLimits limits() {
-        return limits;
+        return argument instanceof SequencerLimits limits ? limits : null;
     }
 
     /** The answer so far. @return without a verdict if there is none */
@@ -347,6 +355,29 @@ public final class LeaseCommand {
 
     void onForgotten() {
         isForgotten = true;
+    }
+
+    /** Sets whom the session wakes when this command is done or its queue position is reported. */
+    public void owner(final Owner value) {
+        owner = value;
+    }
+
+    /** The state machine that waits for a command. */
+    public interface Owner {
+        /** Schedules the machine. It must not call the session. */
+        void wake();
+    }
+
+    /** Makes the session look at this command again, after a response or a change of its pace. */
+    void onChanged() {
+        if (session != null) {
+            session.wake(this);
+        }
+    }
+
+    /** {@return whether this is an acquire that may be waiting in the sequencer's queue} */
+    public boolean mayBeQueued() {
+        return pace.isSent() && waitMs > 0 && !isDone();
     }
 
     /** Whether it may still be sent or answered. @return false once it is done, or its session has dropped it */

@@ -2,139 +2,212 @@ package io.fencegate.client.session.lease;
 
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.Scheduler;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The commands under way to the sequencer over one connection: finds the command of an answer (a repeated command's
- * second answer, and another client's, belong to none), and decides when a command is sent again, when its time is over,
- * and when the connection leads nowhere.
+ * The commands in flight to the sequencer. It matches responses to them, resends each with the same request ID until
+ * it has a response or times out, and detects a silent connection. A duty cycle visits only the commands that have a
+ * new response or a due timer.
  *
- * <p>One thread.
+ * <p>{@code nowNs} is the time of a {@code PatientClock}, and {@code realNs} that of the monotonic clock. Not
+ * thread-safe.
  */
 public final class LeaseSession {
-    /** Most commands under way. */
+    /** The limit on commands in flight, not counting acquires that wait in the sequencer's queues. */
     public static final int COMMANDS_MAX = 2048;
 
-    /** Longest time between repeats of a command that waits in a queue, in nanoseconds. */
+    /** The longest time between repeats of a queued acquire, in nanoseconds. */
     public static final long REPEAT_QUEUED_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Each queued acquire adds this much to that time, which caps their traffic until the longest time is reached. */
+    private static final long REPEAT_SPACING_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** The limit on repeats of queued acquires that await a response. More would delay the renewals after them. */
+    private static final int REPEATS_MAX = 64;
 
     private static final int SILENT_ATTEMPTS = 3;
 
-    private final List<LeaseCommand> commands = new ArrayList<>();
+    private final Long2ObjectHashMap<LeaseCommand> byRequestId = new Long2ObjectHashMap<>();
+    private final Scheduler<LeaseCommand> scheduler = new Scheduler<>();
+    private final Queue<LeaseCommand> toSend = new ArrayDeque<>();
+    private final Queue<LeaseCommand> toRepeat = new ArrayDeque<>();
     private final List<WatchSession> watches = new ArrayList<>();
     private final CallTimes times;
+    private final Listener listener;
     private final RetryTimer silence;
+    private LeaseCommand oldest;
+    private LeaseCommand newest;
+    private long transportEpoch = SequencerTransport.DISCONNECTED;
+    private int size;
+    private int queuedCount;
+    private int repeatCount;
     private boolean isSilenceRunning;
 
-    /**
-     * A session without commands.
-     *
-     * @param times of the calls
-     */
+    /** Sees every command of a session. */
+    public interface Listener {
+        default void onBegun(final LeaseCommand command) {}
+
+        /** Called when a command is done or forgotten. */
+        default void onEnded(final LeaseCommand command) {}
+    }
+
+    /** Creates a session without commands. */
     public LeaseSession(final CallTimes times) {
+        this(times, new Listener() {});
+    }
+
+    /** Creates a session that reports its commands to a listener. */
+    public LeaseSession(final CallTimes times, final Listener listener) {
+        this.listener = listener;
         this.times = times;
         final long firstNs = times.attemptTimeoutNs() * SILENT_ATTEMPTS;
         this.silence = new RetryTimer(firstNs, Math.max(firstNs, times.callTimeoutNs()));
     }
 
-    /** Whether no more commands may be begun. @return true if so */
+    /** {@return whether {@link #begin} would throw} */
     public boolean isFull() {
-        return commands.size() >= COMMANDS_MAX;
+        return unanswered() >= COMMANDS_MAX;
     }
 
-    /** Whether a release awaits its response. @return true if so */
+    /** Throws {@link IllegalStateException} if the session is full. */
+    public void checkRoom(final String resource) {
+        if (isFull()) {
+            throw new IllegalStateException("Too many commands are in progress: commands=" + unanswered() + " limit="
+                    + COMMANDS_MAX + " resource=" + resource + ". Poll the client until some complete.");
+        }
+    }
+
+    /** Returns the number of commands in flight, without the queued acquires. */
+    public int unanswered() {
+        return size - queuedCount;
+    }
+
+    /** Whether commands are due and wait for their turn to be sent. */
+    public boolean hasBacklog() {
+        return !toSend.isEmpty() || !toRepeat.isEmpty();
+    }
+
+    /** {@return whether a release awaits its response} */
     public boolean isReleasing() {
-        return commands.stream().anyMatch(command -> command.kind() == CommandKind.RELEASE);
+        return commands().stream().anyMatch(command -> command.kind() == CommandKind.RELEASE);
     }
 
-    /** How many commands are under way. @return count */
+    /** {@return the number of commands in flight} */
     public int size() {
-        return commands.size();
+        return size;
     }
 
-    /**
-     * A command under way.
-     *
-     * @param index from 0 to the size
-     * @return in the order of their beginning
-     */
+    /** {@return a copy of the commands in flight, oldest first} */
+    public List<LeaseCommand> commands() {
+        final List<LeaseCommand> commands = new ArrayList<>(size);
+        for (LeaseCommand command = oldest; command != null; command = command.next) {
+            commands.add(command);
+        }
+        return commands;
+    }
+
+    /** Returns an element of {@link #commands()}, in linear time. */
     public LeaseCommand command(final int index) {
-        return commands.get(index);
+        return commands().get(index);
     }
 
     /**
-     * Begins a command.
+     * Starts a command, which the next {@link #send} sends.
      *
-     * @param command that was not begun yet
-     * @param firstNs how long its first attempt waits for an answer
-     * @param deadlineNs when its time is over, or NO_DEADLINE
+     * @param command a new command
+     * @param firstNs the timeout of its first attempt
+     * @param deadlineNs when it times out, or {@link LeaseCommand#NO_DEADLINE}
+     * @throws IllegalStateException if the session {@link #isFull()}
      */
     public void begin(final LeaseCommand command, final long firstNs, final long deadlineNs) {
-        if (isFull()) {
-            throw new IllegalStateException("Too many commands are in progress: commands=" + commands.size() + " limit="
-                    + COMMANDS_MAX + " resource=" + command.resource() + ". Poll the client until some complete.");
+        checkRoom(command.resource());
+        byRequestId.put(command.requestId(), command);
+        command.session = this;
+        command.previous = newest;
+        if (newest == null) {
+            oldest = command;
+        } else {
+            newest.next = command;
         }
-        final long attemptNs = Math.min(times.attemptTimeoutNs(), REPEAT_QUEUED_NS);
-        command.pace()
-                .begin(
-                        new RetryTimer(firstNs, Math.max(firstNs, times.callTimeoutNs())),
-                        new RetryTimer(attemptNs, REPEAT_QUEUED_NS),
-                        deadlineNs);
-        commands.add(command);
+        newest = command;
+        size++;
+        command.pace().begin(firstNs, deadlineNs);
+        scheduleDeadline(command);
+        enqueue(command);
+        listener.onBegun(command);
     }
 
-    /** Nothing more is done for a command: answers to it are passed over. @param command under way, or not */
+    /** Drops a command, if it is in flight. Responses to it are ignored. */
     public void forget(final LeaseCommand command) {
-        if (commands.remove(command)) {
+        if (command != null && command.session == this) {
             command.onForgotten();
+            remove(command);
         }
     }
 
-    /** Adds a watch: it is told of its events. @param watch that begins */
+    private void remove(final LeaseCommand command) {
+        if (byRequestId.get(command.requestId()) == command) {
+            byRequestId.remove(command.requestId());
+        }
+        if (command == oldest) {
+            oldest = command.next;
+        } else {
+            command.previous.next = command.next;
+        }
+        if (command == newest) {
+            newest = command.previous;
+        } else {
+            command.next.previous = command.previous;
+        }
+        size--;
+        updateCounts(command);
+        scheduler.cancelTimer(command);
+        listener.onEnded(command);
+        command.session = null;
+        command.owner = null;
+        command.previous = null;
+        command.next = null;
+    }
+
+    /** Starts to route events to a watch. */
     public void add(final WatchSession watch) {
         watches.add(watch);
     }
 
-    /** Nothing more is told to a watch. @param watch that ended */
+    /** Stops routing events to a watch. */
     public void remove(final WatchSession watch) {
         watches.remove(watch);
     }
 
-    /** How many watches there are. @return count */
+    /** {@return the number of watches} */
     public int watches() {
         return watches.size();
     }
 
     /**
-     * The command that an answer belongs to.
+     * Finds the command that a response belongs to.
      *
-     * @param kind of command that is answered so; null: any
-     * @param clientId in the answer
-     * @param requestId in the answer
-     * @return null if none waits for this answer
+     * @param kind the kind of command that can have this response, or null for any
+     * @param clientId the client ID in the response
+     * @param requestId the request ID in the response
+     * @return where to store the response, or null if it is a duplicate or belongs to no command
      */
     public LeaseAnswer due(final CommandKind kind, final long clientId, final long requestId) {
-        for (int i = 0; i < commands.size(); i++) {
-            final LeaseCommand command = commands.get(i);
-            if (command.requestId() == requestId
-                    && command.clientId() == clientId
-                    && (kind == null || command.kind() == kind)
-                    && !command.isDone()) {
-                return command.answer();
-            }
-        }
-        return null;
+        final LeaseCommand command = byRequestId.get(requestId);
+        final boolean isMatch = command != null
+                && command.clientId() == clientId
+                && (kind == null || command.kind() == kind)
+                && !command.isDone();
+        return isMatch ? command.answer() : null;
     }
 
-    /**
-     * The watch that an event is for.
-     *
-     * @param clientId in the event
-     * @param requestId of the watch, in the event
-     * @return null if there is no such watch (any more)
-     */
+    /** Returns the watch that an event belongs to, or null. */
     public WatchSession watch(final long clientId, final long requestId) {
         for (int i = 0; i < watches.size(); i++) {
             final WatchSession watch = watches.get(i);
@@ -145,13 +218,13 @@ public final class LeaseSession {
         return null;
     }
 
-    /** The sequencer was heard: the connection leads somewhere. */
+    /** Notes a message from the sequencer, which shows that the connection works. */
     public void onHeard() {
         isSilenceRunning = false;
         silence.onAnswered();
     }
 
-    /** There is a new connection, or the old one has a new leader: what was under way may be lost. */
+    /** Notes a new session or leader. Events for the watches may have been lost. */
     public void onNewEpoch() {
         isSilenceRunning = false;
         for (int i = 0; i < watches.size(); i++) {
@@ -159,20 +232,142 @@ public final class LeaseSession {
         }
     }
 
-    /**
-     * Whether a command is to be sent now.
-     *
-     * @param command under way
-     * @param nowNs the time of the calls
-     * @param epoch of the connection and its leader, from 1
-     * @return true if so; whether it could be sent, {@link #onTried} is told
-     */
+    /** Times out all commands that have a deadline, because the sequencer refuses the login. */
+    public void giveUp() {
+        for (LeaseCommand command = oldest; command != null; command = command.next) {
+            if (!command.isDone() && command.pace().isBounded()) {
+                command.onTimedOut();
+                wake(command);
+            }
+        }
+    }
+
+    void wake(final LeaseCommand command) {
+        scheduler.wake(command);
+    }
+
+    /** Applies responses and timeouts: removes the commands that are done, and wakes the machines that own them. */
+    public void settle(final long nowNs) {
+        for (int count = scheduler.wakeDue(nowNs); count > 0; count--) {
+            final LeaseCommand command = scheduler.takeReady();
+            if (command.session == this) {
+                settle(command, nowNs);
+            }
+        }
+    }
+
+    private void settle(final LeaseCommand command, final long nowNs) {
+        if (!command.isDone() && command.pace().isOver(nowNs)) {
+            command.onTimedOut();
+        }
+        if (command.isDone()) {
+            wakeOwner(command);
+            remove(command);
+            return;
+        }
+        updateCounts(command);
+        scheduleDeadline(command);
+        if (isSendDue(command, nowNs, transportEpoch)) {
+            enqueue(command);
+        } else {
+            scheduleResend(command);
+        }
+    }
+
+    private static void wakeOwner(final LeaseCommand command) {
+        if (command.owner != null) {
+            command.owner.wake();
+        }
+    }
+
+    /** Called after a response or a timeout, either of which ends a repeat. */
+    private void updateCounts(final LeaseCommand command) {
+        final boolean isQueued = command.isQueued() && command.isInFlight();
+        queuedCount += (isQueued ? 1 : 0) - (command.isCountedAsQueued ? 1 : 0);
+        command.isCountedAsQueued = isQueued;
+        repeatCount -= command.isCountedAsRepeat ? 1 : 0;
+        command.isCountedAsRepeat = false;
+    }
+
+    private void scheduleDeadline(final LeaseCommand command) {
+        if (command.pace().isBounded()) {
+            scheduler.wakeBy(command, command.pace().deadlineNs());
+        }
+    }
+
+    private void scheduleResend(final LeaseCommand command) {
+        if (transportEpoch != SequencerTransport.DISCONNECTED) {
+            scheduler.wakeBy(command, command.pace().resendNs());
+        }
+    }
+
+    private void enqueue(final LeaseCommand command) {
+        if (transportEpoch != SequencerTransport.DISCONNECTED && !command.isAwaitingSend) {
+            (command.isQueued() ? toRepeat : toSend).add(command);
+            command.isAwaitingSend = true;
+        }
+    }
+
+    /** Sends the commands that are due, and drops a silent connection. Returns the work count. */
+    public int send(final SequencerTransport transport, final long realNs, final long nowNs) {
+        if (transport.epoch() != transportEpoch) {
+            transportEpoch = transport.epoch();
+            toSend.clear();
+            toRepeat.clear();
+            for (LeaseCommand command = oldest; command != null; command = command.next) {
+                command.isAwaitingSend = false;
+                updateCounts(command);
+                enqueue(command);
+            }
+        }
+        if (transportEpoch == SequencerTransport.DISCONNECTED) {
+            return 0;
+        }
+        int workCount = sendInOrder(toSend, transport, realNs, nowNs);
+        if (toSend.isEmpty()) {
+            workCount += sendInOrder(toRepeat, transport, realNs, nowNs);
+        }
+        if (takeSilence(nowNs)) {
+            transport.drop(realNs);
+            workCount++;
+        }
+        return workCount;
+    }
+
+    /** Stops at back pressure: the sequencer might take a command that was overtaken for a late repeat. */
+    private int sendInOrder(
+            final Queue<LeaseCommand> queue, final SequencerTransport transport, final long realNs, final long nowNs) {
+        final boolean isRepeat = queue == toRepeat;
+        int workCount = 0;
+        while (!queue.isEmpty() && (!isRepeat || repeatCount < REPEATS_MAX)) {
+            final LeaseCommand command = queue.element();
+            if (command.isInFlight() && isSendDue(command, nowNs, transportEpoch)) {
+                final boolean isSent = transport.send(command);
+                onTried(command, isSent, nowNs, realNs, transportEpoch);
+                if (!isSent) {
+                    break;
+                }
+                repeatCount += isRepeat ? 1 : 0;
+                command.isCountedAsRepeat = isRepeat;
+                workCount++;
+            }
+            queue.remove().isAwaitingSend = false;
+            if (command.isInFlight()) {
+                scheduleResend(command);
+            }
+        }
+        return workCount;
+    }
+
+    /** Returns whether a command should be sent now. Report the attempt to {@link #onTried}. */
     public boolean isSendDue(final LeaseCommand command, final long nowNs, final long epoch) {
         if (command.isDone()) {
             return false;
         }
-        if (command.answer().takeNews()) {
-            command.pace().onQueued(nowNs);
+        if (command.answer().takeQueueUpdate()) {
+            final long intervalNs = Math.max(times.attemptTimeoutNs(), (queuedCount - 1) * REPEAT_SPACING_NS);
+            command.pace().onQueued(nowNs, Math.min(intervalNs, REPEAT_QUEUED_NS));
+            wakeOwner(command);
         }
         if (command.answer().takeEarly()) {
             command.pace().onEarly(nowNs);
@@ -180,19 +375,11 @@ public final class LeaseSession {
         return command.pace().isDue(nowNs, epoch);
     }
 
-    /**
-     * A command was sent, or could not be.
-     *
-     * @param command that was due
-     * @param isSent whether the transport took it
-     * @param nowNs the time of the calls
-     * @param realNs the process's monotonic clock
-     * @param epoch of the connection and its leader
-     */
+    /** Notes an attempt to send a command. One that the transport refused also counts towards the silence timeout. */
     public void onTried(
             final LeaseCommand command, final boolean isSent, final long nowNs, final long realNs, final long epoch) {
         if (isSent) {
-            command.pace().onSent(nowNs, realNs, epoch);
+            command.pace().onSent(nowNs, realNs, epoch, times.callTimeoutNs());
         }
         if (!isSilenceRunning) {
             isSilenceRunning = true;
@@ -200,40 +387,12 @@ public final class LeaseSession {
         }
     }
 
-    /**
-     * Whether the connection leads nowhere: nothing was heard for several attempts' time.
-     *
-     * @param nowNs the time of the calls
-     * @return true once for each time; the next silence is borne for longer
-     */
+    /** Returns true once when nothing was received for several attempts. The next silence may last longer. */
     public boolean takeSilence(final long nowNs) {
         if (!isSilenceRunning || !silence.isLate(nowNs)) {
             return false;
         }
         isSilenceRunning = false;
         return true;
-    }
-
-    /** The sequencer lets nobody in here: commands whose time is bounded end now. */
-    public void giveUp() {
-        for (int i = 0; i < commands.size(); i++) {
-            final LeaseCommand command = commands.get(i);
-            if (!command.isDone() && command.pace().isBounded()) {
-                command.onTimedOut();
-            }
-        }
-    }
-
-    /** Ends commands whose time is over, and lets go of those that are done. @param nowNs the time of the calls */
-    public void settle(final long nowNs) {
-        for (int i = commands.size() - 1; i >= 0; i--) {
-            final LeaseCommand command = commands.get(i);
-            if (!command.isDone() && command.pace().isOver(nowNs)) {
-                command.onTimedOut();
-            }
-            if (command.isDone()) {
-                commands.remove(i);
-            }
-        }
     }
 }

@@ -1,41 +1,31 @@
 package io.fencegate.client.session.writer;
 
+import java.util.Arrays;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The payloads of writes that are not settled, one behind the other in one buffer. None is cut in two: one that does not
- * fit before the end begins at the start again.
+ * A ring buffer for the payloads of unsettled writes, oldest first. A payload is never split: one that does not fit
+ * before the end goes to the start.
  *
- * <pre>
- *          head                      tail
- *   ---------+-------------------------+-----------
- *     free   |  payloads, oldest first |   free
- *   ---------+-------------------------+-----------
- * </pre>
- *
- * <p>Positions only rise; a position's place is the position modulo the capacity. Does not allocate after construction.
- * One thread.
+ * <p>Positions only rise, and the offset of a position is the position modulo the capacity. The buffer doubles until it
+ * has its maximum length. Not thread-safe.
  */
 final class PayloadRing {
-    /** There is no room. */
     static final long NO_ROOM = -1;
 
     private final UnsafeBuffer buffer;
-    private final int mask;
+    private final int capacityMax;
+    private int mask;
     private long head;
     private long tail;
 
-    /**
-     * An empty ring.
-     *
-     * @param length in bytes, positive; rounded up to a power of two
-     */
-    PayloadRing(final int length) {
-        final int capacity = BitUtil.findNextPositivePowerOfTwo(length);
-        buffer = new UnsafeBuffer(new byte[capacity]);
-        mask = capacity - 1;
+    /** Both lengths are in bytes, and are rounded up to a power of two. */
+    PayloadRing(final int length, final int lengthMax) {
+        buffer = new UnsafeBuffer(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
+        mask = buffer.capacity() - 1;
+        capacityMax = BitUtil.findNextPositivePowerOfTwo(lengthMax);
     }
 
     /** Copies a payload in, and returns its position, or {@link #NO_ROOM}. */
@@ -44,31 +34,48 @@ final class PayloadRing {
             throw new IndexOutOfBoundsException("length=" + length);
         }
         final int capacity = mask + 1;
-        final int place = place(tail);
-        final long position = place + length > capacity ? tail + capacity - place : tail;
+        final int tailOffset = offsetOf(tail);
+        final long position = tailOffset + length > capacity ? tail + capacity - tailOffset : tail;
         if (position + length - head > capacity) {
-            return NO_ROOM;
+            return grow() ? add(source, offset, length) : NO_ROOM;
         }
         if (length > 0) {
-            buffer.putBytes(place(position), source, offset, length);
+            buffer.putBytes(offsetOf(position), source, offset, length);
         }
         tail = position + length;
         return position;
     }
 
-    /** Everything before a position is free again. */
+    /** Both halves get a copy, so each payload is found at its position modulo the new capacity. */
+    private boolean grow() {
+        final int capacity = capacity();
+        if (capacity >= capacityMax) {
+            return false;
+        }
+        final byte[] doubled = Arrays.copyOf(buffer.byteArray(), 2 * capacity);
+        System.arraycopy(doubled, 0, doubled, capacity, capacity);
+        buffer.wrap(doubled);
+        mask = doubled.length - 1;
+        return true;
+    }
+
+    int capacityMax() {
+        return capacityMax;
+    }
+
+    /** Frees everything before a position. */
     void release(final long position) {
         head = position;
     }
 
-    /** Everything is free again, and the next payload begins at the start. */
+    /** Frees everything. The next payload goes to the start. */
     void clear() {
         head = 0;
         tail = 0;
     }
 
-    /** Where in the {@link #buffer()} a position is. */
-    int place(final long position) {
+    /** Returns a position's offset in the {@link #buffer()}. */
+    int offsetOf(final long position) {
         return (int) position & mask;
     }
 

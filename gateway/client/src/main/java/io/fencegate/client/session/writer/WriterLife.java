@@ -97,7 +97,7 @@ public final class WriterLife {
 
     /** Whether writes are taken: while it resumes, too, if all that may be at the gateway can be told apart. */
     boolean takesOffers(final WriteWindow window) {
-        return state == WriterState.OPEN || state == WriterState.RESUMING && opened != null && !window.hasGhosts();
+        return state == WriterState.OPEN || state == WriterState.RESUMING && opened != null && !window.hasAbandoned();
     }
 
     /** Whether it writes, or does what it can to write. @return false if it has stopped or was closed */

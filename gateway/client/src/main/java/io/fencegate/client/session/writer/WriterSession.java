@@ -8,44 +8,64 @@ import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
 /**
- * The law of one writer: takes writes in, sends them in order, and settles each once, over as many sessions as it takes.
+ * The writer state machine. It queues writes in its {@link WriteWindow}, sends them in order, and gives each exactly
+ * one outcome, across any number of gateway sessions.
  *
- * <p>A session that is lost, or in question, is followed by an open, and nothing is sent behind an open without an
- * answer. What OPENED tells is held to what was told before; what the gateway has is accepted, and the rest is sent again.
- * A write that is refused for the moment takes the writer back to it: what was in flight behind it is refused too, as a
- * sequence behind a gap, and is sent again once those answers are in.
+ * <p>After a session is lost or in doubt, the writer opens the resource again and sends nothing until the response
+ * arrives. It validates the response against earlier acknowledgements, accepts the writes that the gateway has, and
+ * resends the rest. After a transient refusal the gateway also refuses the later writes in flight, as a sequence gap;
+ * the writer skips those responses and resends from the refused write.
  *
- * <p>Time, chance and session are arguments and ports. Offers, answers and duty cycles do not allocate. One thread.
+ * <p>Time, randomness and the transport are arguments. Offers, responses and duty cycles do not allocate once the
+ * window has its size. Not thread-safe.
  */
 public final class WriterSession {
     private static final int SEND_LIMIT = 64;
     private static final long NO_SESSION = -1;
 
-    private Grant grant;
-    private final WriteWindow window;
-    private final WriteBook book;
-    private final WriterTimes times;
-    private final Backoff backoff;
     private final WriterLife life = new WriterLife();
+    private final OpenValidator validator = new OpenValidator();
+    private final WriterTimes times;
+    private final Jitter jitter;
+
+    /** Null if the writer has a window of its own. */
+    private final WindowPool pool;
+
+    private Grant grant;
+    private WriteWindow window;
+    private Runnable observer;
+
+    /** Null until the first transient refusal. */
+    private Backoff backoff;
+
+    /** Null until an open is lost. */
     private LostOpens lostOpens;
+
     private GatewayIdentity identityAsked;
+    private long sequenceNext = 1;
     private long openId;
     private long sessionNumber = SessionPort.NONE;
     private long sentInSession = NO_SESSION;
-    private int answersToSkip;
-    private boolean hasSettled = true;
-    private boolean hasAnswer;
-    private boolean isReopening;
     private long timeNs;
+    private int responsesToSkip;
+    private boolean hasSettled = true;
+    private boolean hasResponse;
+    private boolean isReopening;
+
+    // These belong to the WriterSessions that drives this writer.
+    WriterSessions group;
+    WriterSession nextWithToken;
+    boolean isInBusyQueue;
+    boolean isInOpenQueue;
 
     /**
-     * A writer that opens its resource.
+     * Creates a writer that opens its resource in its first duty cycle.
      *
-     * @param grant to write under
-     * @param window for its writes, empty
-     * @param callTimes of attempts and pauses
-     * @param writeTimeoutNs how long it tries to settle its writes, in nanoseconds
-     * @param jitter draws half of each pause
+     * @param grant the grant to write under
+     * @param window an empty window
+     * @param callTimes the attempt timeouts and the backoff
+     * @param writeTimeoutNs how long the writer retries before it stops
+     * @param jitter randomizes the backoff
      */
     public WriterSession(
             final Grant grant,
@@ -53,35 +73,99 @@ public final class WriterSession {
             final CallTimes callTimes,
             final long writeTimeoutNs,
             final Jitter jitter) {
+        this(grant, window, null, new WriterTimes(callTimes, writeTimeoutNs), jitter);
+    }
+
+    /** Creates a writer that borrows a window at an offer, and keeps it until {@link #recycleWindow()}. */
+    public WriterSession(
+            final Grant grant,
+            final WindowPool pool,
+            final CallTimes callTimes,
+            final long writeTimeoutNs,
+            final Jitter jitter) {
+        this(grant, pool.placeholder(), pool, new WriterTimes(callTimes, writeTimeoutNs), jitter);
+    }
+
+    private WriterSession(
+            final Grant grant,
+            final WriteWindow window,
+            final WindowPool pool,
+            final WriterTimes times,
+            final Jitter jitter) {
         this.grant = grant;
-        this.lostOpens = new LostOpens(grant);
         this.window = window;
-        this.book = new WriteBook(window);
-        this.times = new WriterTimes(callTimes, writeTimeoutNs);
-        this.backoff = callTimes.newBackoff(jitter);
+        this.pool = pool;
+        this.times = times;
+        this.jitter = jitter;
+    }
+
+    /** Sets a callback for when the writer has opened or stopped. It must not call the writer. */
+    public void observe(final Runnable callback) {
+        observer = callback;
     }
 
     /**
-     * Takes a write in, copies its payload, and sends it if nothing is before it.
+     * Queues a copy of a write, and sends it unless earlier ones are still unsent.
      *
-     * @return its sequence, or why it was not taken
+     * @return its sequence, or an {@link OfferCode}
      */
     public long offer(final SessionPort port, final DirectBuffer buffer, final int offset, final int length) {
+        final long refusal = prepareOffer(port, length);
+        if (refusal < 0) {
+            return refusal;
+        }
+        return window.add(sequenceNext, buffer, offset, length) ? onQueued(port) : OfferCode.BACK_PRESSURED;
+    }
+
+    /** Queues a deletion of the resource, as {@link #offer} queues a write. */
+    public long offerDeletion(final SessionPort port) {
+        final long refusal = prepareOffer(port, 0);
+        if (refusal < 0) {
+            return refusal;
+        }
+        window.addDeletion(sequenceNext);
+        return onQueued(port);
+    }
+
+    /** Returns an {@link OfferCode}, or 0 if the window has a free entry. */
+    private long prepareOffer(final SessionPort port, final int length) {
         if (!life.takesOffers(window)) {
             return life.state() == WriterState.CLOSED ? OfferCode.CLOSED : OfferCode.NOT_OPEN;
         }
         if (length > Math.min(port.payloadLengthMax(), window.payloadsLength())) {
             return OfferCode.TOO_LARGE;
         }
+        if (pool != null && window == pool.placeholder()) {
+            window = pool.borrow();
+        }
         hasSettled |= window.unsettled() == 0;
-        final long sequence = book.add(buffer, offset, length);
-        if (sequence > 0 && window.unsent() == 1 && maySend(port)) {
+        return window.isFull() ? OfferCode.WINDOW_FULL : 0;
+    }
+
+    private long onQueued(final SessionPort port) {
+        final long sequence = sequenceNext++;
+        if (window.unsent() == 1 && maySend(port)) {
             sendOne(port);
         }
+        wake();
         return sequence;
     }
 
-    /** A duty cycle in patient time: notices a lost session, opens, sends, gives up in its time. @return work done */
+    /** Returns a borrowed window to its pool, if it is empty. */
+    public void recycleWindow() {
+        if (pool != null && window != pool.placeholder() && window.size() == 0 && !window.hasAbandoned()) {
+            final WriteWindow borrowed = window;
+            window = pool.placeholder();
+            pool.recycle(borrowed);
+        }
+    }
+
+    /**
+     * Runs one duty cycle: detects a lost session, applies the timeouts, opens and sends.
+     *
+     * @param nowNs the time of a {@code PatientClock}
+     * @return the work count
+     */
     public int work(final long nowNs, final SessionPort port) {
         timeNs = nowNs;
         if (!life.isActive()) {
@@ -90,29 +174,30 @@ public final class WriterSession {
         if (sessionNumber != SessionPort.NONE && sessionNumber != port.number()) {
             onSessionLost(port.lossReason());
         }
-        if (isOverTime(port)) {
+        if (checkTimeouts(port)) {
             stop(StopReason.TIMED_OUT, null, 0, 0);
             return 1;
         }
         return life.state() == WriterState.OPEN ? send(port) : open(port);
     }
 
-    private boolean isOverTime(final SessionPort port) {
+    /** Ends the session if a response is overdue, and returns whether the write timeout has passed. */
+    private boolean checkTimeouts(final SessionPort port) {
         final boolean mustSettle = window.unsettled() > 0 || isReopening || life.state() == WriterState.OPENING;
         if (hasSettled || !mustSettle) {
             times.onSettled(timeNs);
         } else if (times.isOver(timeNs)) {
             return true;
         }
-        final boolean isAsking = openId != 0 || answersToSkip > 0 || window.inFlight() > 0;
-        if (hasAnswer || hasSettled || sessionNumber == SessionPort.NONE || !isAsking) {
-            times.onAnswered(timeNs);
+        final boolean expectsResponse = openId != 0 || responsesToSkip > 0 || window.inFlight() > 0;
+        if (hasResponse || hasSettled || sessionNumber == SessionPort.NONE || !expectsResponse) {
+            times.onResponse(timeNs);
         } else if (times.isAttemptOver(timeNs)) {
             port.lose(openId != 0 ? "timedOut=open" : "timedOut=write");
             onSessionLost(port.lossReason());
         }
         hasSettled = false;
-        hasAnswer = false;
+        hasResponse = false;
         return false;
     }
 
@@ -128,7 +213,7 @@ public final class WriterSession {
             stop(StopReason.GATEWAY_WENT_BACK, null, 0, 0);
             return 1;
         }
-        final long correlationId = backoff.mayTry(timeNs) ? port.offerOpen(this) : 0;
+        final long correlationId = isBackingOff() ? 0 : port.offerOpen(this);
         if (correlationId <= 0) {
             return 0;
         }
@@ -148,9 +233,9 @@ public final class WriterSession {
 
     private boolean maySend(final SessionPort port) {
         return life.state() == WriterState.OPEN
-                && answersToSkip == 0
+                && responsesToSkip == 0
                 && sessionNumber == port.number()
-                && backoff.mayTry(timeNs);
+                && !isBackingOff();
     }
 
     private boolean sendOne(final SessionPort port) {
@@ -160,7 +245,7 @@ public final class WriterSession {
                 window.unsentSequence(),
                 window.unsentCrc(),
                 window.payloads(),
-                window.unsentPlace(),
+                window.unsentOffset(),
                 window.unsentLength());
         if (isSent) {
             window.onSent();
@@ -169,92 +254,145 @@ public final class WriterSession {
         return isSent;
     }
 
+    private boolean isBackingOff() {
+        return backoff != null && !backoff.mayTry(timeNs);
+    }
+
+    private void backOff() {
+        if (backoff == null) {
+            backoff = times.callTimes().newBackoff(jitter);
+        }
+        backoff.onFailure(timeNs);
+    }
+
+    private void resetBackoff() {
+        if (backoff != null) {
+            backoff.onSuccess();
+        }
+    }
+
     private void onSessionLost(final String reason) {
         forgetOpen();
         sessionNumber = SessionPort.NONE;
         sentInSession = NO_SESSION;
-        answersToSkip = 0;
+        responsesToSkip = 0;
         life.onSessionLost(reason);
     }
 
     private void forgetOpen() {
         if (openId != 0) {
-            lostOpens.add(identityAsked, sessionNumber, timeNs);
+            lostOpens().add(identityAsked, sessionNumber, timeNs);
             openId = 0;
         }
     }
 
-    /** The session is in question: opens again in it, before anything more is sent. */
+    /** Opens the resource again before anything more is sent, because the session may have ended. */
     public void askAgain() {
         if (life.state() == WriterState.OPEN) {
             life.resume();
+            wake();
         }
     }
 
-    /** The owner wants it opened (again): also where it has stopped, if its reason allows that. */
+    /** Opens the resource again, also after a stop whose reason allows that. */
     public void reopen() {
         if (life.mayReopen()) {
+            final boolean wasActive = life.isActive();
             life.resume();
             forgetOpen();
             isReopening = true;
             hasSettled = true;
-            backoff.onSuccess();
+            resetBackoff();
+            if (group != null && !wasActive) {
+                group.onActivated();
+            }
+            wake();
         }
     }
 
-    /** The owner waits no longer: what is unsettled has timed out, and an active writer stops. */
+    /** Times out the unsettled writes, and stops the writer. */
     public void giveUp() {
         stop(StopReason.TIMED_OUT, null, 0, 0);
     }
 
-    /** The owner takes the newest write back. @return false if it may be at the gateway */
+    /** Removes the newest write. Returns false if it may be at the gateway. */
     public boolean withdraw() {
-        return book.withdraw();
+        if (window.unsent() == 0) {
+            return false;
+        }
+        window.withdrawNewest();
+        sequenceNext--;
+        return true;
     }
 
-    /** The gateway that was met before: another one is not opened at. @param known who it was; null if none was met */
+    /** Makes the writer stop at a gateway that cannot have the records of the given one, which may be null. */
     public void expect(final GatewayIdentity known) {
         life.expect(known);
     }
 
-    /** Knows of opens that older writers had lost. @param before under the same ticket */
-    void follow(final LostOpens before) {
-        lostOpens = before;
+    /** Shares the lost opens of an earlier writer with the same grant. */
+    void follow(final WriterSession earlier) {
+        lostOpens = earlier.lostOpens();
     }
 
-    LostOpens lostOpens() {
+    private LostOpens lostOpens() {
+        if (lostOpens == null) {
+            lostOpens = new LostOpens();
+        }
         return lostOpens;
     }
 
-    /** The owner has closed it. */
-    public void close() {
-        forgetOpen();
-        life.close();
+    /** Whether the gateway may still serve an open that this writer or a predecessor gave up. */
+    boolean hasLostOpens(final long nowNs) {
+        return lostOpens != null && !lostOpens.isOver(nowNs);
     }
 
-    /** The resource was opened: settles what is in flight, or finds that the gateway contradicts itself. */
-    public void onOpened(final long correlationId, final Opened found) {
-        if (correlationId != openId || !life.isActive()) {
+    private boolean isCausedByLostOpen(final Verdict refusal, final GatewayIdentity gateway) {
+        return lostOpens != null && lostOpens.explain(refusal, gateway, timeNs);
+    }
+
+    /** Closes the writer for good. */
+    public void close() {
+        if (life.state() == WriterState.CLOSED) {
             return;
         }
-        openId = 0;
-        hasAnswer = true;
-        lostOpens.onAnswered(sessionNumber);
-        final OpenJudgement judgement = book.judge(life.opened(), found);
-        life.onOpened(found, identityAsked, judgement == OpenJudgement.CONSISTENT);
-        switch (judgement) {
+        final boolean wasActive = life.isActive();
+        forgetOpen();
+        life.close();
+        if (group != null) {
+            group.onClosed(this, wasActive, timeNs);
+        }
+    }
+
+    /** Handles {@code Opened}: settles the writes in flight, or stops if the gateway contradicts itself. */
+    public void onOpened(final long correlationId, final Opened found) {
+        if (!acceptOpenResponse(correlationId)) {
+            return;
+        }
+        final OpenJudgement result = validator.validate(life.opened(), found, window);
+        life.onOpened(found, identityAsked, result == OpenJudgement.CONSISTENT);
+        switch (result) {
             case ACKNOWLEDGED_LOST -> stop(StopReason.ACKNOWLEDGED_WRITES_LOST, Verdict.OPENED, 0, 0);
             case FOREIGN -> stop(StopReason.FOREIGN_WRITES, Verdict.OPENED, 0, 0);
-            default -> {
-                hasSettled |= book.settle(found);
-                isReopening = false;
-            }
+            default -> resume(found);
         }
+    }
+
+    private void resume(final Opened found) {
+        final int unsettled = window.unsettled();
+        window.reconcile(found);
+        validator.onSettled(found.sequenceLast(), found.runningCrc());
+        if (window.unsettled() == 0) {
+            sequenceNext = found.sequenceLast() + 1;
+        }
+        hasSettled |= window.unsettled() < unsettled;
+        isReopening = false;
+        notifyObserver();
     }
 
     /**
-     * The resource was not opened. RECOVERING, OVERLOADED and what a lost open of its own explains pass; all else stops the
-     * writer. What fences the caller, and the gateway's proof that it opened that grant, are 0 where there is none.
+     * Handles {@code OpenRefused}. The writer retries after {@code RECOVERING}, {@code OVERLOADED} and a refusal that one
+     * of its own lost opens caused. Any other refusal stops it. Values that the gateway did not report are 0.
      */
     public void onOpenRefused(
             final long correlationId,
@@ -262,45 +400,56 @@ public final class WriterSession {
             final long byToken,
             final long byClient,
             final long proof) {
-        if (correlationId != openId || !life.isActive()) {
+        if (!acceptOpenResponse(correlationId)) {
             return;
         }
-        openId = 0;
-        hasAnswer = true;
-        lostOpens.onAnswered(sessionNumber);
-        final boolean isOurs = byClient == grant().clientId() && lostOpens.explain(refusal, identityAsked, timeNs);
+        final boolean isOurs = byClient == grant.clientId() && isCausedByLostOpen(refusal, identityAsked);
         if (isOurs || refusal == Verdict.RECOVERING || refusal == Verdict.OVERLOADED) {
-            backoff.onFailure(timeNs);
+            backOff();
         } else {
             stop(StopReason.of(refusal), refusal, byToken, byClient);
             life.prove(proof);
         }
     }
 
+    /** Returns false if the writer no longer waits for this response. */
+    private boolean acceptOpenResponse(final long correlationId) {
+        if (correlationId != openId || !life.isActive()) {
+            return false;
+        }
+        openId = 0;
+        hasResponse = true;
+        if (lostOpens != null) {
+            lostOpens.onAnswered(sessionNumber);
+        }
+        return true;
+    }
+
     /**
-     * The gateway accepted a write: ACCEPTED, or DUPLICATE; generation and position are 0 where it did not say them.
+     * Handles {@code WriteAccepted}. Values that the gateway did not report are 0.
      *
-     * @return false if this is not the answer that is due: the session is not to be trusted
+     * @return false if the response is unexpected, so that the session must be ended
      */
     public boolean onAccepted(
             final long sequence, final Verdict acceptance, final long generation, final long position) {
-        if (answersToSkip > 0) {
-            answersToSkip--;
-            return !life.isActive() || window.hasGhosts();
+        if (responsesToSkip > 0) {
+            responsesToSkip--;
+            return !life.isActive() || window.hasAbandoned();
         }
-        if (!book.isDue(sequence)) {
+        if (!isOldestInFlight(sequence)) {
             return false;
         }
-        book.accept(acceptance, generation, position);
-        backoff.onSuccess();
+        validator.onAccepted(sequence, window.unsettledCrc());
+        window.settle(WriteOutcome.ACCEPTED, acceptance, generation, position, 0);
+        resetBackoff();
         hasSettled = true;
         return true;
     }
 
     /**
-     * The gateway refused a write; what fences the caller, and the sequence that is waited for, are 0 where there is none.
+     * Handles {@code WriteRefused}. Values that the gateway did not report are 0.
      *
-     * @return false if this is not the answer that is due: the session is not to be trusted
+     * @return false if the response is unexpected, so that the session must be ended
      */
     public boolean onRefused(
             final long sequence,
@@ -308,40 +457,47 @@ public final class WriterSession {
             final long byToken,
             final long byClient,
             final long sequenceExpected) {
-        hasAnswer = true;
-        if (answersToSkip > 0) {
-            answersToSkip--;
+        final boolean isFenced = refusal == Verdict.STALE_TOKEN || refusal == Verdict.NOT_OWNER;
+        hasResponse = true;
+        if (responsesToSkip > 0) {
+            responsesToSkip--;
             if (life.state() != WriterState.OPEN) {
                 return true;
             }
-        } else if (!book.isDue(sequence)) {
+        } else if (!isOldestInFlight(sequence)) {
             return false;
         } else {
-            answersToSkip = window.inFlight() - 1;
+            responsesToSkip = window.inFlight() - 1;
             window.rewind();
-            if (refusal != Verdict.STALE_TOKEN && refusal != Verdict.NOT_OWNER) {
-                takeBack(refusal, sequenceExpected);
+            if (!isFenced) {
+                retryOrRefuse(refusal, sequenceExpected);
             }
         }
-        if (lostOpens.explain(refusal, life.identity(), timeNs)) {
-            backoff.onFailure(timeNs);
+        if (isCausedByLostOpen(refusal, life.identity())) {
+            backOff();
             askAgain();
-        } else if (refusal == Verdict.STALE_TOKEN || refusal == Verdict.NOT_OWNER) {
-            book.rewindRefused();
+        } else if (isFenced) {
+            // The writes in flight follow a refused one, so none of them can be accepted.
+            window.rewind();
             stop(StopReason.of(refusal), refusal, byToken, byClient);
         }
         return true;
     }
 
-    private void takeBack(final Verdict refusal, final long sequenceExpected) {
+    private boolean isOldestInFlight(final long sequence) {
+        return window.inFlight() > 0 && window.unsettledSequence() == sequence;
+    }
+
+    private void retryOrRefuse(final Verdict refusal, final long sequenceExpected) {
         switch (refusal) {
-            case RECOVERING, OVERLOADED -> backoff.onFailure(timeNs);
+            case RECOVERING, OVERLOADED -> backOff();
             case SEQUENCE_GAP, NOT_OPEN, UNKNOWN_RESOURCE -> {
-                backoff.onFailure(timeNs);
+                backOff();
                 askAgain();
             }
             default -> {
-                book.refuse(refusal, sequenceExpected);
+                sequenceNext = window.unsettledSequence();
+                window.refuseAll(refusal, sequenceExpected);
                 hasSettled = true;
                 if (refusal == Verdict.PAYLOAD_MISMATCH) {
                     askAgain();
@@ -350,47 +506,78 @@ public final class WriterSession {
         }
     }
 
-    /** Stops, and settles every write: what is in flight may be at the gateway. */
     private void stop(final StopReason reason, final Verdict refusal, final long byToken, final long byClient) {
+        if (group != null && life.isActive()) {
+            group.onStopped();
+        }
         life.stop(reason, refusal, byToken, byClient);
         life.doubt(window);
-        answersToSkip += sentInSession == sessionNumber ? window.inFlight() : 0;
-        book.settleStopped(reason, refusal, byToken, byClient);
+        responsesToSkip += sentInSession == sessionNumber ? window.inFlight() : 0;
+        if (window.inFlight() == 0 && window.unsettled() > 0) {
+            // None of them is at the gateway, so their sequences are free again.
+            sequenceNext = window.unsettledSequence();
+        }
+        window.settleStopped(reason, refusal, byToken, byClient);
         forgetOpen();
         isReopening = false;
+        notifyObserver();
     }
 
-    /** Whether it neither writes nor is owed an answer. @return true if no session needs to know it any more */
+    private void notifyObserver() {
+        if (observer != null) {
+            observer.run();
+        }
+    }
+
+    private void wake() {
+        if (!isInBusyQueue && group != null) {
+            group.wake(this);
+        }
+    }
+
+    /** Whether a duty cycle has nothing to do until the next offer or the end of the session. */
+    boolean isIdle() {
+        return !life.isActive() || life.state() == WriterState.OPEN && window.unsettled() == 0 && responsesToSkip == 0;
+    }
+
+    /** Whether all that the writer needs is to send an open. A first open also needs its timeout during an outage. */
+    boolean onlyNeedsOpen(final SessionPort port) {
+        final boolean mayWait = life.state() == WriterState.RESUMING
+                || life.state() == WriterState.OPENING && port.number() != SessionPort.NONE;
+        return mayWait && openId == 0 && window.unsettled() == 0 && responsesToSkip == 0 && !isReopening;
+    }
+
+    /** {@return whether the writer has stopped or is closed, and expects no more responses} */
     public boolean isOver() {
-        return !life.isActive() && window.inFlight() == 0 && answersToSkip == 0;
+        return !life.isActive() && window.inFlight() == 0 && responsesToSkip == 0;
     }
 
-    /** A lease was renewed, maybe with another seal, to open with from now on. @param renewed grant of any lease */
+    /** Uses a renewed grant, whose seal may be new, for later opens. The grant of another lease is ignored. */
     public void onRenewed(final Grant renewed) {
         grant = grant.renewedBy(renewed);
     }
 
-    /** The grant under which is written. @return as it was given, or renewed since */
+    /** {@return the grant, as last renewed} */
     public Grant grant() {
         return grant;
     }
 
-    /** What the writer does, and why. @return its life */
+    /** {@return the lifecycle state} */
     public WriterLife life() {
         return life;
     }
 
-    /** Sequence of the next write. @return from 1 */
+    /** {@return the sequence of the next write, from 1} */
     public long sequenceNext() {
-        return book.sequenceNext();
+        return sequenceNext;
     }
 
-    /** Last acknowledged sequence under this token. @return 0 if none */
+    /** {@return the last acknowledged sequence under this token, or 0} */
     public long sequenceAcknowledged() {
-        return book.sequenceAcknowledged();
+        return validator.sequenceAcknowledged();
     }
 
-    /** The writes that were offered and not told. @return to be read and emptied from its head */
+    /** {@return the queue, from whose head the owner takes outcomes} With a pool, an offer may replace it. */
     public WriteWindow window() {
         return window;
     }

@@ -1,99 +1,206 @@
 package io.fencegate.client.session.writer;
 
 import io.fencegate.core.grant.Grant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Queue;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The writers of one client. Only one at a time writes with a ticket, and it knows of the opens that those before it with
- * that ticket had lost.
+ * Drives the writers of one gateway session. A duty cycle visits only the writers that have something to do, so idle
+ * ones cost nothing until the session changes. They then reopen in turn, after the writers that have writes.
  *
- * <p>Duty cycles do not allocate. One thread.
+ * <p>Only one writer at a time may use a grant, and it inherits the {@link LostOpens} of the earlier ones.
+ *
+ * <p>Not thread-safe.
  */
 public final class WriterSessions {
-    private final List<WriterSession> writers = new ArrayList<>();
-    private final Set<LostOpens> ofClosed = new LinkedHashSet<>();
+    private static final int OPENS_PER_CYCLE = 64;
+
+    /** Each value starts a chain, newest first. */
+    private final Long2ObjectHashMap<WriterSession> byToken = new Long2ObjectHashMap<>();
+
+    private final Queue<WriterSession> busy = new ArrayDeque<>();
+    private final Queue<WriterSession> awaitingOpen = new ArrayDeque<>();
+
+    /** Closed writers that stay in {@link #byToken} for the sake of their lost opens. */
+    private final Queue<WriterSession> lingering = new ArrayDeque<>();
+
+    private long sessionNumber = SessionPort.NONE;
+    private int activeCount;
+    private int closedInBusyQueue;
 
     /**
-     * From now on this writer is driven, until it is closed.
+     * Drives a writer until it is closed.
      *
-     * @param writer that begins
+     * @param writer a new writer
      * @param nowNs the time
-     * @throws IllegalStateException if another one writes with its ticket
+     * @throws IllegalStateException if another writer uses its grant
      */
     public void add(final WriterSession writer, final long nowNs) {
         checkAlone(writer);
-        ofClosed.removeIf(lost -> lost.isOver(nowNs));
-        for (final WriterSession other : writers) {
-            if (isSameTicket(other.grant(), writer.grant())) {
-                writer.follow(other.lostOpens());
-            }
-            if (isClosed(other) && !other.lostOpens().isOver(nowNs)) {
-                ofClosed.add(other.lostOpens());
-            }
-        }
-        for (final LostOpens lost : ofClosed) {
-            if (isSameTicket(lost.grant(), writer.grant())) {
-                writer.follow(lost);
+        expireLingering(nowNs);
+        final WriterSession newest = byToken.put(writer.grant().token(), writer);
+        writer.nextWithToken = newest;
+        for (WriterSession other = newest; other != null; other = other.nextWithToken) {
+            if (hasSameResource(other, writer)) {
+                writer.follow(other);
+                break;
             }
         }
-        writers.removeIf(WriterSessions::isClosed);
-        writers.add(writer);
+        writer.group = this;
+        activeCount += writer.life().isActive() ? 1 : 0;
+        wake(writer);
     }
 
     /**
-     * Only one writer may write with a ticket, whether it begins or comes back.
+     * Checks that a writer may open or reopen its resource.
      *
-     * @param writer that wants to
-     * @throws IllegalStateException if another one does
+     * @throws IllegalStateException if another writer uses its grant
      */
     public void checkAlone(final WriterSession writer) {
         final Grant grant = writer.grant();
-        for (final WriterSession other : writers) {
-            if (other != writer && other.life().isActive() && isSameTicket(other.grant(), grant)) {
+        for (WriterSession other = byToken.get(grant.token()); other != null; other = other.nextWithToken) {
+            if (other != writer && other.life().isActive() && hasSameResource(other, writer)) {
                 throw new IllegalStateException("This client already has a writer for this grant: resource="
                         + grant.resource() + " token=" + grant.token() + ". Close it before opening another.");
             }
         }
     }
 
-    private static boolean isSameTicket(final Grant one, final Grant other) {
-        return one.token() == other.token() && one.resource().equals(other.resource());
+    private static boolean hasSameResource(final WriterSession one, final WriterSession other) {
+        return one.grant().resource().equals(other.grant().resource());
     }
 
-    private static boolean isClosed(final WriterSession writer) {
-        return writer.life().state() == WriterState.CLOSED;
-    }
-
-    /** A lease was renewed: a writer under its grant opens with the new seal from now on. @param grant of any lease */
+    /** Passes a renewed grant, whose seal may be new, to its writer. */
     public void onRenewed(final Grant grant) {
-        for (int i = 0; i < writers.size(); i++) {
-            writers.get(i).onRenewed(grant);
+        for (WriterSession writer = byToken.get(grant.token()); writer != null; writer = writer.nextWithToken) {
+            writer.onRenewed(grant);
         }
     }
 
-    /** Whether any of them writes, or does what it can to write. @return true if a session is needed */
+    /** {@return whether any writer needs a session} */
     public boolean isAnyActive() {
-        boolean isActive = false;
-        for (int i = 0; i < writers.size() && !isActive; i++) {
-            isActive = writers.get(i).life().isActive();
-        }
-        return isActive;
+        return activeCount > 0;
     }
 
-    /** A duty cycle of each. @param nowNs the time @param port to the gateway @return work done */
+    /** {@return whether writers wait for their turn to open} */
+    public boolean hasBacklog() {
+        return !awaitingOpen.isEmpty();
+    }
+
+    /** Runs one duty cycle, and returns the work count. */
     public int work(final long nowNs, final SessionPort port) {
+        if (port.number() != sessionNumber) {
+            sessionNumber = port.number();
+            all().forEach(this::wake);
+        }
         int workCount = 0;
-        for (int i = 0; i < writers.size(); i++) {
-            workCount += writers.get(i).work(nowNs, port);
+        for (int count = busy.size(); count > 0; count--) {
+            final WriterSession writer = busy.remove();
+            writer.isInBusyQueue = false;
+            workCount += writer.work(nowNs, port);
+            requeue(writer, port);
+        }
+        expireLingering(nowNs);
+        return port.number() == SessionPort.NONE && port.refusal() == null ? workCount : workCount + open(nowNs, port);
+    }
+
+    private int open(final long nowNs, final SessionPort port) {
+        int workCount = 0;
+        for (int count = 0; count < OPENS_PER_CYCLE && !awaitingOpen.isEmpty(); count++) {
+            final WriterSession writer = awaitingOpen.element();
+            workCount += writer.work(nowNs, port);
+            if (writer.onlyNeedsOpen(port)) {
+                break;
+            }
+            awaitingOpen.remove().isInOpenQueue = false;
+            requeue(writer, port);
         }
         return workCount;
     }
 
-    /** The owner has closed them all. */
+    private void requeue(final WriterSession writer, final SessionPort port) {
+        if (writer.onlyNeedsOpen(port)) {
+            if (!writer.isInOpenQueue) {
+                writer.isInOpenQueue = true;
+                awaitingOpen.add(writer);
+            }
+        } else if (!writer.isIdle()) {
+            wake(writer);
+        }
+    }
+
+    void wake(final WriterSession writer) {
+        if (!writer.isInBusyQueue) {
+            writer.isInBusyQueue = true;
+            busy.add(writer);
+        }
+    }
+
+    void onActivated() {
+        activeCount++;
+    }
+
+    void onStopped() {
+        activeCount--;
+    }
+
+    void onClosed(final WriterSession writer, final boolean wasActive, final long nowNs) {
+        activeCount -= wasActive ? 1 : 0;
+        if (writer.hasLostOpens(nowNs)) {
+            lingering.add(writer);
+        } else {
+            unlink(writer);
+        }
+        // An owner that polls only its own writers never runs work(), which would drop the closed ones.
+        if (writer.isInBusyQueue && ++closedInBusyQueue > busy.size() / 2) {
+            busy.removeIf(queued -> queued.life().state() == WriterState.CLOSED);
+            closedInBusyQueue = 0;
+        }
+    }
+
+    /** Checks two writers, so that the queue shrinks faster than new writers can fill it. */
+    private void expireLingering(final long nowNs) {
+        for (int count = Math.min(2, lingering.size()); count > 0; count--) {
+            final WriterSession writer = lingering.remove();
+            if (writer.hasLostOpens(nowNs)) {
+                lingering.add(writer);
+            } else {
+                unlink(writer);
+            }
+        }
+    }
+
+    private void unlink(final WriterSession writer) {
+        final long token = writer.grant().token();
+        WriterSession before = byToken.get(token);
+        if (before != writer) {
+            while (before.nextWithToken != writer) {
+                before = before.nextWithToken;
+            }
+            before.nextWithToken = writer.nextWithToken;
+        } else if (writer.nextWithToken == null) {
+            byToken.remove(token);
+        } else {
+            byToken.put(token, writer.nextWithToken);
+        }
+        writer.nextWithToken = null;
+    }
+
+    private List<WriterSession> all() {
+        final List<WriterSession> writers = new ArrayList<>(byToken.size());
+        for (final WriterSession newest : byToken.values()) {
+            for (WriterSession writer = newest; writer != null; writer = writer.nextWithToken) {
+                writers.add(writer);
+            }
+        }
+        return writers;
+    }
+
+    /** Closes all writers. */
     public void close() {
-        writers.forEach(WriterSession::close);
+        all().forEach(WriterSession::close);
     }
 }

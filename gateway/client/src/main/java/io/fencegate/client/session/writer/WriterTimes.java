@@ -2,45 +2,42 @@ package io.fencegate.client.session.writer;
 
 import io.fencegate.client.session.CallTimes;
 
-/**
- * When a writer has waited long enough: for one answer, before it gives the session up; and for anything to be settled,
- * before it gives up itself.
- *
- * <p>One thread.
- */
+/** A writer's two timeouts: for a response, which ends the session, and for any outcome, which stops the writer. */
 final class WriterTimes {
-    private final long attemptFirstNs;
-    private final long attemptLongestNs;
+    private final CallTimes times;
     private final long writeTimeoutNs;
     private long attemptNs;
     private long attemptStartNs;
     private long settledNs;
 
     WriterTimes(final CallTimes times, final long writeTimeoutNs) {
-        this.attemptFirstNs = times.attemptTimeoutNs();
-        this.attemptLongestNs = times.callTimeoutNs();
+        this.times = times;
         this.writeTimeoutNs = writeTimeoutNs;
-        this.attemptNs = attemptFirstNs;
+        this.attemptNs = times.attemptTimeoutNs();
     }
 
-    /** Something was settled, or there is nothing to settle. */
+    CallTimes callTimes() {
+        return times;
+    }
+
+    /** A write got its outcome, or none is waiting for one. */
     void onSettled(final long nowNs) {
         settledNs = nowNs;
-        attemptNs = attemptFirstNs;
+        attemptNs = times.attemptTimeoutNs();
     }
 
-    /** Nothing is asked, or an answer came. */
-    void onAnswered(final long nowNs) {
+    /** A response arrived, or none is expected. */
+    void onResponse(final long nowNs) {
         attemptStartNs = nowNs;
     }
 
-    /** The answer that is asked for does not come: each further attempt waits longer. */
+    /** Returns whether a response is overdue. If so, the next attempt starts, with twice the timeout. */
     boolean isAttemptOver(final long nowNs) {
         if (nowNs - attemptStartNs < attemptNs) {
             return false;
         }
         attemptStartNs = nowNs;
-        attemptNs = Math.min(attemptLongestNs, attemptNs * 2);
+        attemptNs = Math.min(times.callTimeoutNs(), attemptNs * 2);
         return true;
     }
 

@@ -71,19 +71,19 @@ class WriteWindowTest {
     }
 
     @Test
-    void ghostsAreHeldToALaterOpenAfterTheyWereTold() {
+    void abandonedWritesStayDoubtfulAfterTheyWereReported() {
         window.add(1, payload, 0, 1);
         window.add(2, payload, 0, 1);
         window.crcOfNewest(22);
         window.onSent();
         window.onSent();
-        window.keepGhosts();
+        window.abandonInFlight();
         window.settle(WriteOutcome.TIMED_OUT, null, 0, 0, 0);
         window.settle(WriteOutcome.TIMED_OUT, null, 0, 0, 0);
-        window.keepGhosts();
+        window.abandonInFlight();
         assertEquals(2, window.doubtful());
         assertEquals("2/22", window.doubtfulSequence(1) + "/" + window.doubtfulCrc(1));
-        window.dropGhosts();
+        window.forgetAbandoned();
         assertEquals(0, window.doubtful());
     }
 
@@ -120,7 +120,7 @@ class WriteWindowTest {
             }
             while (large.unsent() > 0 && random.nextInt(3) > 0) {
                 final byte[] kept = new byte[large.unsentLength()];
-                large.payloads().getBytes(large.unsentPlace(), kept);
+                large.payloads().getBytes(large.unsentOffset(), kept);
                 final int index = large.inFlight();
                 assertEquals(
                         new UnsafeBuffer(

@@ -1,6 +1,6 @@
 package io.fencegate.verification.simulator.client;
 
-import io.fencegate.client.session.lease.AcquireSession;
+import io.fencegate.client.session.engine.LeaseMachine;
 import io.fencegate.client.session.lease.LeaseLoss;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
@@ -51,17 +51,15 @@ final class CallLog {
         return ops;
     }
 
-    void onAcquireEnded(final long op, final AcquireSession session) {
-        final EventBuilder event =
-                event(EventKind.ACQUIRE_ENDED).op(op).resource(session.acquire().resource());
-        switch (session.state()) {
-            case GRANTED ->
-                event.word(LeaseVerdict.GRANTED).token(session.grant().token());
-            case REFUSED -> event.word(session.outcome().verdict());
+    void onAcquireEnded(final long op, final long clientId, final LeaseMachine lease) {
+        final EventBuilder event = event(EventKind.ACQUIRE_ENDED).op(op).resource(lease.resource());
+        switch (lease.state()) {
+            case GRANTED -> event.word(LeaseVerdict.GRANTED).token(lease.grant().token());
+            case REFUSED -> event.word(lease.response().verdict());
             case CANCELLED -> event.word(LeaseVerdict.CANCELLED);
             default -> event.word(Words.UNANSWERED);
         }
-        history.add(event.clientId(session.acquire().clientId()));
+        history.add(event.clientId(clientId));
     }
 
     void onCalled(final EventKind kind, final long op, final Grant grant) {

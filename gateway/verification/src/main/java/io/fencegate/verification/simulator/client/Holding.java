@@ -1,43 +1,262 @@
 package io.fencegate.verification.simulator.client;
 
-import io.fencegate.client.session.heal.HealSession;
-import io.fencegate.client.session.lease.AcquireSession;
-import io.fencegate.client.session.lease.KeeperSession;
+import io.fencegate.client.session.engine.LeaseEngine;
+import io.fencegate.client.session.engine.LeaseMachine;
+import io.fencegate.client.session.lease.CommandKind;
+import io.fencegate.client.session.lease.Fence;
+import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.writer.SessionPort;
+import io.fencegate.client.session.writer.StopReason;
+import io.fencegate.client.session.writer.WriterLife;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.PayloadCrc;
+import io.fencegate.verification.history.EventKind;
+import io.fencegate.verification.history.Words;
+import io.fencegate.verification.simulator.world.Chance;
+import io.fencegate.verification.simulator.world.FaultKind;
+import org.agrona.concurrent.UnsafeBuffer;
 
-/** What a client has to do with one resource at the moment. One thread. */
-final class Holding {
+/**
+ * What a simulated client does with one resource. It gives the orders to a {@link LeaseMachine} and a
+ * {@link WriterSession}, as an application does through either API, and records calls and results in the history.
+ */
+final class Holding implements LeaseMachine.Listener {
+    private static final int PAYLOAD_LENGTH_MAX = 64;
+    private static final int UNWRITTEN_MAX = 2 * SimulatedClient.WRITES_MAX;
+    private static final int REOPEN_PERCENT = 5;
+
     final String resource;
-    AcquireSession acquire;
-    long acquireOp;
-    KeeperSession keeper;
-    LeaseCommand release;
-    long releaseOp;
     LeaseCommand revoke;
     long revokeOp;
-    HealSession heal;
-    long healOp;
-    WriterSession healTried;
-    Grant grant;
-    WriterSession writer;
-    boolean isLost;
-    int unwritten;
 
-    Holding(final String resource) {
+    private final PayloadCrc payloadCrc = new PayloadCrc();
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH_MAX]);
+    private final SimulatedClient client;
+    private final CallLog calls;
+    private final LeaseMachine lease;
+
+    /** The operation whose result is awaited, or {@code IDLE}. */
+    private LeaseMachine.State operation = LeaseMachine.State.IDLE;
+
+    /** The number of the acquire or release in progress, also within a heal. */
+    private long op;
+
+    private LeaseCommand healStep;
+    private Grant grant;
+    private WriterSession writer;
+    private boolean hasTriedHeal;
+    private boolean isLost;
+    private int unwritten;
+
+    Holding(final String resource, final SimulatedClient client, final LeaseEngine engine, final CallLog calls) {
         this.resource = resource;
+        this.client = client;
+        this.calls = calls;
+        this.lease = new LeaseMachine(engine, resource, this);
     }
 
-    /** The lease may have been renewed: its writer opens with the newest seal. */
-    void reseal() {
-        if (writer != null) {
-            writer.onRenewed(keeper.grant());
+    /** Whether the client may ask for the lease. */
+    boolean isIdle() {
+        return operation == LeaseMachine.State.IDLE && revoke == null && (grant == null || isLost);
+    }
+
+    Grant grant() {
+        return grant;
+    }
+
+    WriterSession writer() {
+        return writer;
+    }
+
+    boolean isLost() {
+        return isLost;
+    }
+
+    void acquire(final long ttlMs, final long waitMs) {
+        forgetGrant();
+        op = calls.onAcquireCalled(resource, client.clientId());
+        operation = LeaseMachine.State.ACQUIRING;
+        lease.acquire(ttlMs, waitMs, client.realNs());
+    }
+
+    void cancel() {
+        lease.cancel();
+    }
+
+    void release() {
+        if (grant != null && operation == LeaseMachine.State.IDLE) {
+            onReleaseCalled();
+            operation = LeaseMachine.State.RELEASING;
+            lease.release(grant, client.realNs());
         }
     }
 
-    /** Whether it may ask for the lease. */
-    boolean isIdle() {
-        return acquire == null && release == null && revoke == null && heal == null && (grant == null || isLost);
+    private void onReleaseCalled() {
+        op = calls.nextOp();
+        calls.onCalled(EventKind.RELEASE_CALLED, op, grant);
+    }
+
+    void write(final int count) {
+        unwritten = Math.min(UNWRITTEN_MAX, unwritten + count);
+    }
+
+    /** Opens a grant. Without a lease, the client counts it as lost from the start. */
+    void open(final Grant granted, final boolean mayHaveLease) {
+        grant = granted;
+        isLost = !mayHaveLease;
+        hasTriedHeal = false;
+        writer = client.openWriter(granted);
+    }
+
+    void forgetGrant() {
+        if (writer != null) {
+            writer.close();
+            calls.onClosed(writer);
+        }
+        writer = null;
+        grant = null;
+        unwritten = 0;
+        isLost = false;
+    }
+
+    @Override
+    public void onProgress() {
+        if (lease.state() == LeaseMachine.State.KEEPING) {
+            writer.onRenewed(lease.grant());
+        } else if (operation == LeaseMachine.State.HEALING) {
+            recordHealStep();
+        }
+    }
+
+    @Override
+    public void onKeeperEvent(final KeeperNews event) {
+        if (event == KeeperNews.LOST) {
+            calls.onLost(client.clientId(), lease.loss());
+            isLost = true;
+            unwritten = client.isZombie() ? unwritten : 0;
+        }
+    }
+
+    /** Acts on the result of the lease operation, once it has one. */
+    void pollLease() {
+        if (operation == LeaseMachine.State.IDLE || lease.isBusy()) {
+            return;
+        }
+        final LeaseMachine.State ended = operation;
+        operation = LeaseMachine.State.IDLE;
+        switch (ended) {
+            case ACQUIRING -> calls.onAcquireEnded(op, client.clientId(), lease);
+            case HEALING -> onHealEnded();
+            default -> {
+                onReleaseEnded(lease.command());
+                isLost = true;
+            }
+        }
+        if (lease.state() == LeaseMachine.State.GRANTED) {
+            keepAndOpen();
+        }
+    }
+
+    /** Keeps the lease as the polling API does, or as the thread-safe one does. */
+    private void keepAndOpen() {
+        final Grant granted = lease.grant();
+        if (client.isPolling()) {
+            lease.keepShared(granted, lease.remainingMs(), lease.firstSentNs(), client.realNs());
+        } else {
+            lease.keep(client.realNs());
+        }
+        open(granted, true);
+    }
+
+    private void onReleaseEnded(final LeaseCommand release) {
+        calls.onEnded(EventKind.RELEASE_ENDED, op, resource, resultOf(release), 0);
+    }
+
+    private static String resultOf(final LeaseCommand command) {
+        return command.isTimedOut()
+                ? Words.UNANSWERED
+                : String.valueOf(command.answer().verdict());
+    }
+
+    /** Starts a heal, once per writer, if the gateway refuses a lease that is still kept. Returns whether it did. */
+    boolean tryHeal() {
+        final WriterLife life = writer.life();
+        final boolean isFenced = life.stopReason() == StopReason.FENCED || life.stopReason() == StopReason.SUPERSEDED;
+        if (!isFenced || life.fenceToken() == 0 || lease.state() != LeaseMachine.State.KEEPING || hasTriedHeal) {
+            return false;
+        }
+        hasTriedHeal = true;
+        healStep = null;
+        operation = LeaseMachine.State.HEALING;
+        lease.heal(grant, new Fence(life.fenceToken(), life.fenceClientId(), life.proof()), client.realNs());
+        return true;
+    }
+
+    /** The release and the acquire within a heal are calls of their own in the history. */
+    private void recordHealStep() {
+        final LeaseCommand step = lease.command();
+        if (healStep != null && (step != healStep || !lease.isBusy())) {
+            if (healStep.kind() == CommandKind.RELEASE) {
+                onReleaseEnded(healStep);
+            } else if (healStep.kind() == CommandKind.ACQUIRE) {
+                final long token = lease.state() == LeaseMachine.State.GRANTED
+                        ? lease.grant().token()
+                        : 0;
+                calls.onEnded(EventKind.ACQUIRE_ENDED, op, resource, resultOf(healStep), token);
+            }
+        }
+        if (step != healStep && step.kind() == CommandKind.RELEASE) {
+            onReleaseCalled();
+        } else if (step != healStep && step.kind() == CommandKind.ACQUIRE) {
+            op = calls.onAcquireCalled(resource, client.clientId());
+        }
+        healStep = step;
+    }
+
+    private void onHealEnded() {
+        if (lease.state() == LeaseMachine.State.GRANTED) {
+            client.count(FaultKind.LEASE_HEALED);
+            forgetGrant();
+            return;
+        }
+        if (lease.state() == LeaseMachine.State.LOST) {
+            calls.onLost(client.clientId(), lease.loss());
+        }
+        isLost = true;
+    }
+
+    /** Offers the writes that the user has asked for, and now and then reopens a writer that has stopped. */
+    void offerWrites(final SessionPort gateway, final Chance chance) {
+        if (writer.life().state() == WriterState.STOPPED) {
+            unwritten = 0;
+            if (operation != LeaseMachine.State.HEALING
+                    && writer.life().stopReason().mayReopen()
+                    && chance.once(REOPEN_PERCENT)) {
+                writer.reopen();
+            }
+        }
+        while (unwritten > 0) {
+            final int length = 8 + chance.below(40);
+            final long serial = client.nextPayloadSerial();
+            payload.putLong(0, client.clientId() ^ serial);
+            payload.setMemory(8, length - 8, (byte) serial);
+            final long sequence = writer.offer(gateway, payload, 0, length);
+            if (sequence <= 0) {
+                return;
+            }
+            unwritten--;
+            calls.onWriteCalled(writer, sequence, payloadCrc.compute(payload, 0, length));
+        }
+    }
+
+    void recordOutcomes() {
+        while (writer.window().hasAnswer()) {
+            calls.onWriteEnded(writer, writer.window());
+            writer.window().remove();
+        }
+        writer.recycleWindow();
     }
 }

@@ -1,12 +1,11 @@
 package io.fencegate.verification.simulator.client;
 
-import io.fencegate.client.sequencer.CommandPublisher;
-import io.fencegate.client.session.PatientClock;
+import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RequestIds;
+import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.client.session.keys.LiveKeys;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
@@ -30,10 +29,8 @@ public final class KeyOperator extends Actor {
     private final Runnable onFileChanged;
     private final long clientId;
     private final RequestIds requestIds;
-    private final LeaseSession session;
+    private final LeaseEngine engine;
     private final SequencerPort sequencer;
-    private final PatientClock patience;
-    private final CommandPublisher publisher = new CommandPublisher();
     private LeaseCommand command;
     private boolean isBusy;
     private boolean isNewestLive;
@@ -53,15 +50,9 @@ public final class KeyOperator extends Actor {
         this.onFileChanged = onFileChanged;
         clientId = chance.bits() | 1;
         requestIds = new RequestIds(chance.bits());
-        session = new LeaseSession(world.times());
-        sequencer = new SequencerPort(
-                this,
-                world.nodes(),
-                world.network(),
-                session,
-                world.times(),
-                boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs));
-        patience = new PatientClock(clockNs());
+        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs);
+        engine = new LeaseEngine(clientId, world.times(), requestIds, jitter, clockNs());
+        sequencer = new SequencerPort(this, world.nodes(), world.network(), engine.session(), world.times(), jitter);
     }
 
     /** Goes one step on: a new key, or the end of the old one, once the new one was seen to be live. */
@@ -101,7 +92,7 @@ public final class KeyOperator extends Actor {
     @Override
     protected void turn() {
         final long realNs = clockNs();
-        final long nowNs = patience.advance(realNs);
+
         Object message = take();
         while (message != null) {
             if (message instanceof Egress egress) {
@@ -113,20 +104,15 @@ public final class KeyOperator extends Actor {
             return;
         }
         sequencer.poll(realNs);
-        session.settle(nowNs);
+        engine.work(realNs);
         if (command == null || command.isDone()) {
-            goOn(nowNs);
+            sendNext(realNs);
         }
-        if (command != null && sequencer.isConnected() && session.isSendDue(command, nowNs, sequencer.epoch())) {
-            session.onTried(command, publisher.send(command, sequencer), nowNs, realNs, sequencer.epoch());
-        }
-        if (session.takeSilence(nowNs)) {
-            sequencer.drop(realNs);
-        }
+        engine.send(sequencer);
         wake(TURN_NS);
     }
 
-    private void goOn(final long nowNs) {
+    private void sendNext(final long realNs) {
         final LiveKeys live = command == null ? null : command.answer().keys();
         final KeyChange change = live == null ? null : due(live);
         if (live != null && change == null) {
@@ -138,8 +124,7 @@ public final class KeyOperator extends Actor {
         command = change == null
                 ? LeaseCommand.describeKeys(clientId, requestIds.next())
                 : LeaseCommand.changeKey(clientId, requestIds.next(), change);
-        session.begin(
-                command, world.times().attemptTimeoutNs(), nowNs + world.times().callTimeoutNs());
+        engine.begin(command, realNs);
     }
 
     /** What is still to be done, the next step of it. */

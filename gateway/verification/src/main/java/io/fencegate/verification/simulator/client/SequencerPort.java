@@ -11,6 +11,7 @@ import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.RetryTimer;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseSession;
+import io.fencegate.client.session.lease.SequencerTransport;
 import io.fencegate.verification.simulator.sequencer.Egress;
 import io.fencegate.verification.simulator.sequencer.Ingress;
 import io.fencegate.verification.simulator.sequencer.Route;
@@ -29,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>One thread.
  */
-public final class SequencerPort implements CommandOutlet {
+public final class SequencerPort implements SequencerTransport, CommandOutlet {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Actor client;
@@ -86,9 +87,9 @@ public final class SequencerPort implements CommandOutlet {
         return sessionId != 0;
     }
 
-    /** How often the session began or got a new leader. @return count */
+    @Override
     public long epoch() {
-        return epoch;
+        return isConnected() ? epoch : DISCONNECTED;
     }
 
     /** Connects, or keeps the session alive. @param nowNs now, in nanoseconds */
@@ -171,7 +172,7 @@ public final class SequencerPort implements CommandOutlet {
         session.onNewEpoch();
     }
 
-    /** Gives the session up; a new one is begun after a pause. @param nowNs now, in nanoseconds */
+    @Override
     public void drop(final long nowNs) {
         isConnecting = false;
         sessionId = 0;
@@ -179,22 +180,9 @@ public final class SequencerPort implements CommandOutlet {
         backoff.onFailure(nowNs);
     }
 
-    /** Sends what is due, and gives up a session that leads nowhere. @param realNs now @param nowNs the time of calls */
-    public void send(final long realNs, final long nowNs) {
-        if (!isConnected()) {
-            return;
-        }
-        for (int i = 0; i < session.size(); i++) {
-            final LeaseCommand command = session.command(i);
-            if (session.isSendDue(command, nowNs, epoch)) {
-                final boolean isSent =
-                        (identify == null || identify.ensureSent(epoch, this)) && publisher.send(command, this);
-                session.onTried(command, isSent, nowNs, realNs, epoch);
-            }
-        }
-        if (session.takeSilence(nowNs)) {
-            drop(realNs);
-        }
+    @Override
+    public boolean send(final LeaseCommand command) {
+        return (identify == null || identify.ensureSent(epoch, this)) && publisher.send(command, this);
     }
 
     @Override

@@ -4,169 +4,143 @@ import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.RequestIds;
-import io.fencegate.client.session.heal.HealSession;
-import io.fencegate.client.session.heal.HealState;
-import io.fencegate.client.session.lease.AcquireSession;
-import io.fencegate.client.session.lease.KeeperNews;
-import io.fencegate.client.session.lease.KeeperSession;
+import io.fencegate.client.session.engine.LeaseEngine;
 import io.fencegate.client.session.lease.LeaseCommand;
-import io.fencegate.client.session.lease.LeaseSession;
+import io.fencegate.client.session.writer.WindowPool;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.client.session.writer.WriterSessions;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.verification.history.EventKind;
-import io.fencegate.verification.history.Words;
 import io.fencegate.verification.simulator.gateway.Reply;
 import io.fencegate.verification.simulator.sequencer.Egress;
 import io.fencegate.verification.simulator.world.Actor;
 import io.fencegate.verification.simulator.world.Chance;
 import io.fencegate.verification.simulator.world.FaultKind;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A process that links the client library: asks for leases, keeps them, and writes, with the sessions that ship. What
- * joins those sessions here does what the library does with them, over the simulated network.
- *
- * <p>One thread.
+ * A client process. It runs the shipped {@link LeaseEngine} and {@link WriterSessions} over the simulated network. Half
+ * of the clients use them as the polling API does. The others use them as the thread-safe API does, with borrowed
+ * write windows and a command window, which is small enough here to fill.
  */
 public final class SimulatedClient extends Actor {
-    private static final long TURN_NS = 40_000_000L;
-    private static final int WINDOW = 32;
-    private static final int WINDOW_BYTES = 4096;
+    static final int WRITES_MAX = 32;
+
+    private static final long DUTY_CYCLE_NS = 40_000_000L;
+    private static final int PAYLOADS_LENGTH_MAX = 4096;
+    private static final int COMMAND_WINDOW = 3;
     private static final int HEALING_PERCENT = 80;
 
+    private final Map<String, Holding> holdings = new TreeMap<>();
+    private final WriterSessions writers = new WriterSessions();
+    private final WindowPool windows = new WindowPool(WRITES_MAX, PAYLOADS_LENGTH_MAX);
     private final ClientWorld world;
-    private final CallTimes times;
-    private final long writeTimeoutNs;
     private final Chance chance;
     private final long clientId;
     private final boolean isZombie;
+    private final boolean isPolling;
+    private final boolean heals;
     private final CallLog calls;
     private final Jitter jitter;
-    private final Map<String, Holding> holdings = new TreeMap<>();
-    private final PatientClock patience;
-    private final RequestIds requestIds;
-    private final LeaseSession session;
+    private final PatientClock writersClock;
+    private final LeaseEngine engine;
     private final SequencerPort sequencer;
     private final GatewayPort gateway;
-    private final WriterDesk desk;
-    private final Healing healing;
     private final Operator operator;
     private long readUntilNs;
+    private long payloadSerial;
 
     /**
-     * A client that asks for nothing yet.
+     * Creates a client that holds nothing.
      *
-     * @param name of the process
-     * @param world that it lives in
-     * @param chance of its clientId, numbers and pauses
-     * @param isZombie whether it goes on as a holder when it was told that its lease is lost
+     * @param name the process's name
+     * @param world its surroundings
+     * @param chance the source of its client ID, request IDs and jitter
+     * @param isZombie whether it keeps writing after it has learned that its lease is lost
      */
     public SimulatedClient(final String name, final ClientWorld world, final Chance chance, final boolean isZombie) {
         super(name, world.agenda());
+        final CallTimes times = world.times();
         this.world = world;
         this.chance = chance;
         this.isZombie = isZombie;
-        this.times = world.times();
-        this.writeTimeoutNs = world.writeTimeoutNs();
         this.clientId = chance.bits() | 1;
+        this.isPolling = (clientId & 4) != 0;
         this.jitter = boundNs -> boundNs <= 0 ? 0 : chance.between(0, boundNs);
         this.calls = new CallLog(world.history(), world.agenda(), this);
-        this.patience = new PatientClock(clockNs());
-        this.requestIds = new RequestIds(chance.bits());
-        this.session = new LeaseSession(times);
-        this.sequencer = new SequencerPort(this, world.nodes(), world.network(), session, times, jitter);
+        this.writersClock = new PatientClock(clockNs());
+        this.engine = new LeaseEngine(clientId, times, new RequestIds(chance.bits()), jitter, clockNs());
+        if (!isPolling) {
+            engine.window(COMMAND_WINDOW);
+        }
+        this.sequencer = new SequencerPort(this, world.nodes(), world.network(), engine.session(), times, jitter);
         if ((clientId & 2) != 0) {
             sequencer.identifyAs(clientId, name);
         }
         this.gateway = new GatewayPort(this, world.gateways(), world.network(), clientId, times, jitter, calls);
-        this.operator = new Operator(clientId, calls, requestIds, world.tally(), this::beginIfUp);
-        this.desk = new WriterDesk(gateway, calls, chance, clientId);
-        this.healing = new Healing(calls, requestIds, chance.of("healing").once(HEALING_PERCENT));
+        this.operator = new Operator(clientId, calls, engine.requestIds(), world.tally(), this::beginIfUp);
+        this.heals = chance.of("healing").once(HEALING_PERCENT);
     }
 
-    // ---- what its user asks ---------------------------------------------------------------------------------------
-
-    /**
-     * Asks for a lease, unless it has it or asks already.
-     *
-     * @param resource to hold
-     * @param ttlMs of the lease
-     * @param waitMs in the queue at most
-     */
+    /** Asks for a lease, unless the client has it or has asked already. */
     public void acquire(final String resource, final long ttlMs, final long waitMs) {
-        final Holding holding = holdings.computeIfAbsent(resource, Holding::new);
-        if (!isUp() || !holding.isIdle()) {
-            return;
-        }
-        forgetGrant(holding);
-        final LeaseCommand command = LeaseCommand.acquire(clientId, requestIds.next(), resource, ttlMs, waitMs);
-        holding.acquireOp = calls.onAcquireCalled(resource, clientId);
-        holding.acquire = new AcquireSession(command, requestIds, times.callTimeoutNs());
-        begin(command, waitMs * 1_000_000L);
-        wake(0);
-    }
-
-    /** Gives up waiting. @param resource that it waits for */
-    public void cancel(final String resource) {
-        final Holding holding = holdings.get(resource);
-        if (isUp() && holding != null && holding.acquire != null) {
-            holding.acquire.giveUp();
+        final Holding holding = holding(resource);
+        if (isUp() && holding.isIdle()) {
+            holding.acquire(ttlMs, waitMs);
             wake(0);
         }
     }
 
-    /** Gives the lease back, if it has one. @param resource that it holds */
+    /** Gives up waiting for a lease. */
+    public void cancel(final String resource) {
+        if (isUp()) {
+            holding(resource).cancel();
+            wake(0);
+        }
+    }
+
+    /** Releases a lease, if the client has it. */
     public void release(final String resource) {
-        final Holding holding = holdings.get(resource);
-        if (!isUp() || holding == null || holding.grant == null || holding.release != null || holding.heal != null) {
-            return;
+        if (isUp()) {
+            holding(resource).release();
+            wake(0);
         }
-        dropKeeper(holding);
-        holding.release = LeaseCommand.release(requestIds.next(), holding.grant);
-        holding.releaseOp = calls.nextOp();
-        calls.onCalled(EventKind.RELEASE_CALLED, holding.releaseOp, holding.grant);
-        begin(holding.release, 0);
-        wake(0);
     }
 
-    /** Ends somebody else's lease, as an operator does. @param resource of the lease @param token of the lease */
+    /** Revokes another client's lease, as an operator does. */
     public void revoke(final String resource, final long token) {
-        final Holding holding = holdings.computeIfAbsent(resource, Holding::new);
-        if (!isUp() || !holding.isIdle()) {
-            return;
+        final Holding holding = holding(resource);
+        if (isUp() && holding.isIdle()) {
+            holding.forgetGrant();
+            operator.revoke(holding, token);
         }
-        forgetGrant(holding);
-        operator.revoke(holding, token);
     }
 
-    /** What it asks as an operator. @return its calls */
+    /** Returns the client's operator calls. */
     public Operator operator() {
         return operator;
     }
 
-    /** Writes under its grant, as soon as it can. @param resource to write to @param count of writes */
+    /** Writes {@code count} records under the client's grant, as soon as that is possible. */
     public void write(final String resource, final int count) {
-        final Holding holding = holdings.get(resource);
-        if (isUp() && holding != null && holding.writer != null) {
-            if (holding.isLost) {
-                world.tally().count(FaultKind.ZOMBIE_WROTE);
+        final Holding holding = holding(resource);
+        if (isUp() && holding.writer() != null) {
+            if (holding.isLost()) {
+                count(FaultKind.ZOMBIE_WROTE);
             }
-            holding.unwritten = Math.min(2 * WINDOW, holding.unwritten + count);
+            holding.write(count);
             wake(0);
         }
     }
 
-    /** Reads the last record. @param resource to read */
+    /** Reads a resource's last record. */
     public void read(final String resource) {
         if (isUp()) {
-            readUntilNs = clockNs() + times.callTimeoutNs();
-            final Holding holding = holdings.get(resource);
-            final long id = holding == null || holding.writer == null
-                    ? gateway.offerRead(resource)
-                    : gateway.offerRead(holding.writer);
+            readUntilNs = clockNs() + world.times().callTimeoutNs();
+            final WriterSession writer = holding(resource).writer();
+            final long id = writer == null ? gateway.offerRead(resource) : gateway.offerRead(writer);
             if (id != 0) {
                 calls.onReadCalled(id, resource);
             }
@@ -174,40 +148,37 @@ public final class SimulatedClient extends Actor {
         }
     }
 
-    /**
-     * Goes on with a ticket of another process of the same holder.
-     *
-     * @param grant on the ticket
-     */
+    /** Opens the ticket of another process of the same holder. */
     public void useTicket(final Grant grant) {
-        final Holding holding = holdings.computeIfAbsent(grant.resource(), Holding::new);
+        final Holding holding = holding(grant.resource());
         if (isUp() && holding.isIdle()) {
-            world.tally().count(FaultKind.TICKET_SHARED);
-            forgetGrant(holding);
-            open(holding, grant);
+            count(FaultKind.TICKET_SHARED);
+            holding.forgetGrant();
+            holding.open(grant, true);
             wake(0);
         }
     }
 
-    /** Its sessions with gateway and sequencer break. */
+    /** Ends the sessions with the gateway and the sequencer. */
     public void breakConnections() {
-        world.tally().count(FaultKind.CONNECTION_BROKEN);
+        count(FaultKind.CONNECTION_BROKEN);
         gateway.lose("broken=connection");
         sequencer.drop(clockNs());
         wake(0);
     }
 
-    /** The grant under which it writes. @param resource written to @return null if it has none */
+    /** Returns the grant under which the client writes to a resource, or null. */
     public Grant grant(final String resource) {
-        final Holding holding = holdings.get(resource);
-        return holding == null ? null : holding.grant;
+        return holding(resource).grant();
     }
 
-    // ---- its duty cycle -------------------------------------------------------------------------------------------
+    private Holding holding(final String resource) {
+        return holdings.computeIfAbsent(resource, name -> new Holding(name, this, engine, calls));
+    }
 
     @Override
     protected void onStart() {
-        // It begins with what its constructor made.
+        // The constructor has done everything.
     }
 
     @Override
@@ -218,181 +189,90 @@ public final class SimulatedClient extends Actor {
     @Override
     protected void turn() {
         final long realNs = clockNs();
-        final long nowNs = patience.advance(realNs);
-        Object message = take();
-        while (message != null) {
+        for (Object message = take(); message != null; message = take()) {
             if (message instanceof Egress egress) {
                 sequencer.onEgress(egress, realNs);
             } else if (message instanceof Reply reply) {
                 gateway.onReply(reply);
             }
-            message = take();
         }
+        workLeases(realNs);
+        workWriters(writersClock.advance(realNs));
+        wake(DUTY_CYCLE_NS);
+    }
+
+    private void workLeases(final long realNs) {
         sequencer.poll(realNs);
-        session.settle(nowNs);
+        engine.work(realNs);
         for (final Holding holding : holdings.values()) {
-            work(holding, realNs, nowNs);
+            holding.pollLease();
+            if (holding.revoke != null && holding.revoke.isDone()) {
+                final Grant fresh = operator.revoked(holding);
+                if (fresh != null) {
+                    // The operator's token has no lease. Opening it fences the old holder at once.
+                    holding.open(fresh, false);
+                }
+            }
         }
-        sequencer.send(realNs, nowNs);
-        workWriters(nowNs);
-        wake(TURN_NS);
+        engine.send(sequencer);
     }
 
     private void workWriters(final long nowNs) {
-        boolean isNeeded = clockNs() < readUntilNs;
-        for (final Holding holding : holdings.values()) {
-            isNeeded |= holding.writer != null && holding.writer.life().isActive();
-        }
-        gateway.poll(nowNs, isNeeded);
-        for (final Holding holding : holdings.values()) {
-            if (holding.writer != null) {
-                desk.work(holding, nowNs);
-                if (holding.heal == null && healing.begins(holding)) {
-                    dropKeeper(holding);
-                    wake(0);
-                }
+        final List<Holding> open = holdings.values().stream()
+                .filter(holding -> holding.writer() != null)
+                .toList();
+        gateway.poll(nowNs, clockNs() < readUntilNs || writers.isAnyActive());
+        open.forEach(holding -> holding.offerWrites(gateway, chance));
+        writers.work(nowNs, gateway);
+        for (final Holding holding : open) {
+            holding.recordOutcomes();
+            if (heals && holding.tryHeal()) {
+                wake(0);
             }
         }
     }
 
     private void beginIfUp(final LeaseCommand command) {
         if (isUp()) {
-            begin(command, 0);
+            engine.begin(command, clockNs());
             wake(0);
         }
     }
 
-    private void begin(final LeaseCommand command, final long moreNs) {
-        session.begin(command, times.attemptTimeoutNs(), patience.advance(clockNs()) + times.callTimeoutNs() + moreNs);
+    WriterSession openWriter(final Grant grant) {
+        final WriterSession writer = isPolling
+                ? new WriterSession(
+                        grant,
+                        new WriteWindow(WRITES_MAX, PAYLOADS_LENGTH_MAX),
+                        world.times(),
+                        world.writeTimeoutNs(),
+                        jitter)
+                : new WriterSession(grant, windows, world.times(), world.writeTimeoutNs(), jitter);
+        writers.add(writer, writersClock.advance(clockNs()));
+        return writer;
     }
 
-    private void work(final Holding holding, final long realNs, final long nowNs) {
-        workAcquire(holding, nowNs);
-        if (holding.keeper != null) {
-            workKeeper(holding, realNs);
-        }
-        if (holding.heal != null) {
-            workHeal(holding);
-        }
-        if (holding.release != null && holding.release.isDone()) {
-            final LeaseVerdict verdict = holding.release.answer().verdict();
-            calls.onEnded(
-                    EventKind.RELEASE_ENDED,
-                    holding.releaseOp,
-                    holding.resource,
-                    holding.release.isTimedOut() ? Words.UNANSWERED : verdict.name(),
-                    0);
-            holding.release = null;
-            holding.isLost = true;
-        }
-        if (holding.revoke != null && holding.revoke.isDone()) {
-            onRevoked(holding);
-        }
+    void count(final FaultKind fault) {
+        world.tally().count(fault);
     }
 
-    private void workAcquire(final Holding holding, final long nowNs) {
-        boolean isGoingOn = holding.acquire != null;
-        while (isGoingOn) {
-            final AcquireSession.State before = holding.acquire.state();
-            final LeaseCommand next = holding.acquire.next(nowNs);
-            if (next != null) {
-                begin(next, 0);
-            }
-            isGoingOn = holding.acquire.state() != before && !holding.acquire.isDone();
-        }
-        if (holding.acquire != null && holding.acquire.isDone()) {
-            final AcquireSession done = holding.acquire;
-            holding.acquire = null;
-            session.forget(done.acquire());
-            calls.onAcquireEnded(holding.acquireOp, done);
-            if (done.state() == AcquireSession.State.GRANTED) {
-                final Grant grant = done.grant();
-                holding.keeper =
-                        new KeeperSession(grant, done.outcome().remainingMs(), done.firstSentNs(), clockNs(), jitter);
-                open(holding, grant);
-            }
-        }
+    long nextPayloadSerial() {
+        return ++payloadSerial;
     }
 
-    private void workKeeper(final Holding holding, final long realNs) {
-        final LeaseCommand renew = holding.keeper.next(realNs, requestIds);
-        if (renew != null) {
-            session.begin(
-                    renew, Math.min(holding.keeper.attemptNs(), times.attemptTimeoutNs()), LeaseCommand.NO_DEADLINE);
-        }
-        KeeperNews news = holding.keeper.news(realNs);
-        while (news != KeeperNews.NONE) {
-            if (news == KeeperNews.LOST) {
-                calls.onLost(clientId, holding.keeper.loss());
-                holding.isLost = true;
-                if (!isZombie) {
-                    holding.unwritten = 0;
-                }
-            }
-            news = holding.keeper.news(realNs);
-        }
-        holding.reseal();
-        if (holding.isLost) {
-            holding.keeper = null;
-        }
+    long realNs() {
+        return clockNs();
     }
 
-    private void workHeal(final Holding holding) {
-        final LeaseCommand next = healing.next(holding);
-        if (next != null) {
-            begin(next, 0);
-        }
-        if (!holding.heal.isDone()) {
-            return;
-        }
-        final HealSession done = holding.heal;
-        holding.heal = null;
-        if (done.state() == HealState.HEALED) {
-            world.tally().count(FaultKind.LEASE_HEALED);
-            forgetGrant(holding);
-            final LeaseCommand acquire = done.command();
-            holding.keeper = new KeeperSession(
-                    done.grant(), acquire.answer().remainingMs(), acquire.pace().firstSentNs(), clockNs(), jitter);
-            open(holding, done.grant());
-            return;
-        }
-        if (done.state() == HealState.LOST) {
-            calls.onLost(clientId, done.loss());
-        }
-        holding.isLost = true;
+    long clientId() {
+        return clientId;
     }
 
-    private void dropKeeper(final Holding holding) {
-        if (holding.keeper != null && holding.keeper.renewal() != null) {
-            session.forget(holding.keeper.renewal());
-        }
-        holding.keeper = null;
+    boolean isZombie() {
+        return isZombie;
     }
 
-    private void onRevoked(final Holding holding) {
-        final Grant fresh = operator.revoked(holding);
-        if (fresh != null) {
-            // The operator's token has no lease: it opens, so that the old holder is fenced at once.
-            open(holding, fresh);
-            holding.isLost = true;
-        }
-    }
-
-    private void open(final Holding holding, final Grant grant) {
-        holding.grant = grant;
-        holding.isLost = false;
-        holding.writer = new WriterSession(grant, new WriteWindow(WINDOW, WINDOW_BYTES), times, writeTimeoutNs, jitter);
-    }
-
-    private void forgetGrant(final Holding holding) {
-        if (holding.writer != null) {
-            holding.writer.close();
-            calls.onClosed(holding.writer);
-        }
-        holding.writer = null;
-        holding.grant = null;
-        holding.keeper = null;
-        holding.unwritten = 0;
-        holding.isLost = false;
+    boolean isPolling() {
+        return isPolling;
     }
 }

@@ -1,4 +1,4 @@
-package io.fencegate.client.lease;
+package io.fencegate.client.sequencer;
 
 import io.fencegate.client.error.DeniedException;
 import io.fencegate.client.error.LeaseLostException;
@@ -11,16 +11,12 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.ResourceName;
 
-/**
- * Turns the sequencer's refusals into exceptions.
- *
- * <p>Stateless; any thread.
- */
-final class Outcomes {
-    private Outcomes() {}
+/** Turns the sequencer's refusals into exceptions. */
+public final class Refusals {
+    private Refusals() {}
 
-    /** What to throw for a refusal of a command about a lease. */
-    static LeaseRefusedException refusal(final String resource, final long token, final LeaseAnswer answer) {
+    /** Returns the exception for a refused command. */
+    public static LeaseRefusedException of(final String resource, final long token, final LeaseAnswer answer) {
         return switch (answer.verdict()) {
             case DENIED ->
                 new DeniedException(
@@ -36,20 +32,20 @@ final class Outcomes {
         };
     }
 
-    /** Throws unless a command by a grant's holder was answered as it should be. */
-    static void check(final Grant grant, final LeaseAnswer answer, final LeaseVerdict expected) {
+    /** Throws unless the response to a holder's command has the expected verdict. */
+    public static void check(final Grant grant, final LeaseAnswer answer, final LeaseVerdict expected) {
         if (answer.verdict() != expected) {
-            throw refusal(grant.resource(), grant.token(), answer);
+            throw of(grant.resource(), grant.token(), answer);
         }
     }
 
-    static void checkName(final String name) {
+    public static void checkName(final String name) {
         if (!ResourceName.isValid(name)) {
             throw new LeaseRefusedException(LeaseVerdict.BAD_NAME, String.valueOf(name), 0);
         }
     }
 
-    static void checkPrefix(final String prefix) {
+    public static void checkPrefix(final String prefix) {
         if (!prefix.isEmpty()) {
             checkName(prefix);
         }

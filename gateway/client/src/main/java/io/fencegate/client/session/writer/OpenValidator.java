@@ -3,36 +3,32 @@ package io.fencegate.client.session.writer;
 import io.fencegate.core.grant.PayloadCrc;
 
 /**
- * Holds what an OPENED tells to what was told before: what is acknowledged must be there, and nothing that this writer
- * did not send.
- *
- * <p>Does not allocate. One thread.
+ * Checks an {@code Opened} response against earlier ones: the gateway must have every acknowledged write, and none that
+ * this writer did not send. It does not allocate.
  */
-final class OpenJudge {
+final class OpenValidator {
     private long sequenceAcknowledged;
     private int crcAcknowledged;
 
-    /** A write was acknowledged. */
     void onAccepted(final long sequence, final int payloadCrc) {
         sequenceAcknowledged = sequence;
         crcAcknowledged = PayloadCrc.fold(crcAcknowledged, payloadCrc);
     }
 
-    /** What was found is what is acknowledged from now on. */
+    /** Takes what an open found as acknowledged. */
     void onSettled(final long sequenceLast, final int runningCrc) {
         sequenceAcknowledged = sequenceLast;
         crcAcknowledged = runningCrc;
     }
 
     /**
-     * Judges an open.
+     * Checks a response.
      *
-     * @param before what the last one told; null if this is the first
-     * @param found what this one told
-     * @param window with the writes that may have been accepted meanwhile
-     * @return whether the writer may go on
+     * @param before the previous response, or null if this is the first
+     * @param found this response
+     * @param window has the writes that may have been accepted in between
      */
-    OpenJudgement judge(final Opened before, final Opened found, final WriteWindow window) {
+    OpenJudgement validate(final Opened before, final Opened found, final WriteWindow window) {
         if (before == null) {
             return OpenJudgement.CONSISTENT;
         }

@@ -1,0 +1,138 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.external.LockService;
+
+/** A {@link Tenure} whose lock comes from a {@link LockService}, through an {@link ExternalHolder}. */
+final class ExternalTenure extends Tenure {
+    private final ExternalHolder holder;
+    private Step step = Step.ACQUIRING;
+
+    /** The steps of a tenure, in their usual order. */
+    private enum Step {
+        ACQUIRING,
+        OPENING,
+        HELD,
+        RELEASING,
+        DONE
+    }
+
+    ExternalTenure(final ClientLoop loop, final LockSlot slot, final Waiter waiter, final LockService service) {
+        super(loop, slot, waiter);
+        holder =
+                new ExternalHolder(service, slot.name(), waiter.request.ttl(), waiter.mayWait, () -> loop.update(slot));
+    }
+
+    @Override
+    boolean advance(final long nowNs) {
+        final Step before = step;
+        step = switch (step) {
+            case ACQUIRING -> pollAcquire(nowNs);
+            case OPENING -> pollOpen(nowNs);
+            case HELD -> !isHeld() && isOver() ? startRelease() : step;
+            case RELEASING, DONE -> pollRelease();
+        };
+        if (step != before) {
+            wake();
+        }
+        return step != before;
+    }
+
+    private Step pollAcquire(final long nowNs) {
+        final String name = slot.name();
+        if (holder.failure() != null) {
+            waiter.completeExceptionally(
+                    new NotReachableException("The lock service failed to acquire " + name, holder.failure()));
+        } else if (holder.isTaken() && !waiter.mayWait && holder.lock() == null) {
+            waiter.complete(null);
+        } else if (holder.lock() == null && isTryOverdue(nowNs)) {
+            waiter.completeExceptionally(
+                    new NotReachableException("The lock service did not respond in time: resource=" + name, null));
+        }
+        if (loop.isReconnecting() && isTryOverdue(nowNs)) {
+            waiter.completeExceptionally(loop.timedOut("gateway", name));
+        }
+        if (waiter.isDone()) {
+            return startRelease();
+        }
+        if (holder.lock() == null || loop.isReconnecting()) {
+            return step;
+        }
+        open(holder.lock().grant(), nowNs);
+        return Step.OPENING;
+    }
+
+    /** A waiter whose lock is lost or passed by reclaims is left without a result, and so gets another tenure. */
+    private Step pollOpen(final long nowNs) {
+        if (waiter.isDone() || !isConfirmed()) {
+            return startRelease();
+        }
+        final FencegateException refusal = stopCause();
+        if (refusal == null && tryBegin()) {
+            return Step.HELD;
+        }
+        if (refusal == null && !isOpenOverdue(nowNs)) {
+            return step;
+        }
+        if (!waiter.mayRetryAfter(refusal)) {
+            waiter.completeExceptionally(refusal == null ? loop.timedOut("gateway", slot.name()) : refusal);
+        }
+        return startRelease();
+    }
+
+    private Step startRelease() {
+        dispose();
+        return Step.RELEASING;
+    }
+
+    private Step pollRelease() {
+        if (!holder.isDone()) {
+            return step;
+        }
+        onReleased();
+        return Step.DONE;
+    }
+
+    @Override
+    void onClientGone(final String reason) {
+        lose(reason, null);
+        onReleased();
+        step = startRelease();
+    }
+
+    @Override
+    boolean isReleasing() {
+        return step == Step.RELEASING;
+    }
+
+    @Override
+    boolean isDone() {
+        return step == Step.DONE;
+    }
+
+    @Override
+    boolean isResting() {
+        return step == Step.HELD && !isWriting();
+    }
+
+    @Override
+    String awaitedServer() {
+        return step == Step.OPENING ? "gateway" : "lock service";
+    }
+
+    @Override
+    boolean isConfirmed() {
+        return holder.lock().isHeld();
+    }
+
+    @Override
+    String unconfirmedReason() {
+        return "its lock service no longer confirms it";
+    }
+
+    @Override
+    void stopRenewing() {
+        holder.stop();
+    }
+}

@@ -1,0 +1,324 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.error.DeniedException;
+import io.fencegate.client.error.FencedException;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LeaseLostException;
+import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.WaitCancelledException;
+import io.fencegate.client.error.WaitTimedOutException;
+import io.fencegate.client.session.engine.LeaseMachine;
+import io.fencegate.client.session.lease.Fence;
+import io.fencegate.client.session.lease.KeeperNews;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseVerdict;
+import java.util.concurrent.TimeUnit;
+
+/** A {@link Tenure} whose lock is a lease from the sequencer. It gives the orders to a {@link LeaseMachine}. */
+final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
+    private static final long QUEUE_WAIT_MS = TimeUnit.HOURS.toMillis(24);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The steps of a tenure, in their usual order. */
+    private enum Step {
+        ACQUIRE,
+        ACQUIRING,
+        OPENING,
+        HEALING,
+        HELD,
+        RELEASE,
+        RELEASING,
+        FINISH,
+        DONE
+    }
+
+    private Step step = Step.ACQUIRE;
+
+    /** Null until the current client is first used. */
+    private LeaseMachine lease;
+
+    private Grant granted;
+    private FencedException fenced;
+    private long resumeNs;
+    private boolean isPaused;
+    private boolean isQueueing;
+    private boolean isRenewalOverdue;
+
+    /** Whether an acquire may have been granted although its response was lost. */
+    private boolean mayBeGranted;
+
+    LeaseTenure(final ClientLoop loop, final LockSlot slot, final Waiter waiter) {
+        super(loop, slot, waiter);
+    }
+
+    @Override
+    boolean advance(final long nowNs) {
+        boolean hasProgress = false;
+        while (!isPaused || slot.hasPassed(resumeNs, nowNs)) {
+            final Step before = step;
+            isPaused = false;
+            step = switch (step) {
+                case ACQUIRE -> startAcquire(nowNs);
+                case ACQUIRING -> pollAcquire(nowNs);
+                case OPENING -> pollOpen(nowNs);
+                case HEALING -> lease.isBusy() ? step : onHealed(nowNs);
+                case HELD -> isOver() ? Step.RELEASE : step;
+                case RELEASE -> startRelease(nowNs);
+                case RELEASING -> lease.isBusy() ? step : onReleaseEnded(nowNs);
+                case FINISH, DONE -> finish();
+            };
+            if (step == before) {
+                break;
+            }
+            hasProgress = true;
+        }
+        return hasProgress;
+    }
+
+    /** Also runs for a waiter that has left, to find and release a grant whose response was lost. */
+    private Step startAcquire(final long nowNs) {
+        if (loop.isReconnecting()) {
+            failIfTryIsOverdue(nowNs);
+        }
+        if (waiter.isDone() && !mayBeGranted) {
+            return Step.FINISH;
+        }
+        if (loop.isReconnecting()) {
+            return step;
+        }
+        isQueueing = !waiter.isDone() && waiter.mayWait;
+        lease().acquire(waiter.request.ttl().toMillis(), isQueueing ? QUEUE_WAIT_MS : 0, nowNs);
+        return Step.ACQUIRING;
+    }
+
+    private Step pollAcquire(final long nowNs) {
+        if (!waiter.mayWait && lease.queuePosition() > 0) {
+            waiter.complete(null);
+        }
+        if (lease.isBackPressured()) {
+            failIfTryIsOverdue(nowNs);
+        }
+        if (!lease.isBusy()) {
+            return lease.state() == LeaseMachine.State.GRANTED ? onGranted(nowNs) : onAcquireFailed(failure(), nowNs);
+        }
+        if (waiter.isDone() && (isQueueing || !mayBeGranted)) {
+            lease.cancel();
+        }
+        return step;
+    }
+
+    private void failIfTryIsOverdue(final long nowNs) {
+        if (!waiter.isDone() && isTryOverdue(nowNs)) {
+            waiter.completeExceptionally(loop.timedOut("sequencer", slot.name()));
+        }
+    }
+
+    private Step onAcquireFailed(final FencegateException failure, final long nowNs) {
+        if (failure instanceof DeniedException) {
+            mayBeGranted = false;
+            if (!waiter.mayWait && !waiter.isDone()) {
+                waiter.outage = null;
+                waiter.complete(null);
+            }
+            return waiter.isDone() ? Step.FINISH : after(RETRY_NS, nowNs, Step.ACQUIRE);
+        }
+        final boolean hasWaitEnded = failure instanceof WaitCancelledException
+                || failure instanceof WaitTimedOutException
+                || failure instanceof LeaseLostException;
+        if (!hasWaitEnded) {
+            mayBeGranted = isTransient(failure);
+            if (!mayBeGranted || waiter.isTry && failure instanceof NotReachableException) {
+                waiter.completeExceptionally(failure);
+            }
+        }
+        return Step.ACQUIRE;
+    }
+
+    private Step onGranted(final long nowNs) {
+        granted = lease.grant();
+        mayBeGranted = false;
+        if (waiter.isDone()) {
+            return Step.RELEASE;
+        }
+        isRenewalOverdue = nowNs - lease.firstSentNs() > TimeUnit.MILLISECONDS.toNanos(lease.remainingMs()) / 2;
+        lease.keep(nowNs);
+        open(granted, nowNs);
+        return Step.OPENING;
+    }
+
+    private Step pollOpen(final long nowNs) {
+        if (waiter.isDone() || lease.state() != LeaseMachine.State.KEEPING) {
+            return Step.RELEASE;
+        }
+        final FencegateException refusal = stopCause();
+        if (refusal instanceof FencedException stale && stale.fenceToken() != 0 && fenced == null) {
+            // Without a seal key there is no proof to heal with.
+            return stale.proof() == 0 && waiter.mayRetryAfter(stale) ? Step.RELEASE : startHeal(stale, nowNs);
+        }
+        if (refusal != null) {
+            if (!waiter.mayRetryAfter(refusal)) {
+                waiter.completeExceptionally(refusal);
+            }
+            return Step.RELEASE;
+        }
+        if (!isRenewalOverdue && tryBegin()) {
+            return Step.HELD;
+        }
+        if ((!isOpen() || waiter.isTry) && isOpenOverdue(nowNs)) {
+            waiter.completeExceptionally(loop.timedOut(awaitedServer(), slot.name()));
+            return Step.RELEASE;
+        }
+        return step;
+    }
+
+    /** A rebuilt sequencer issues tokens below the gateway's fence until it is shown the gateway's proof. */
+    private Step startHeal(final FencedException refusal, final long nowNs) {
+        fenced = refusal;
+        dispose();
+        lease.heal(granted, new Fence(refusal.fenceToken(), refusal.fenceClientId(), refusal.proof()), nowNs);
+        return Step.HEALING;
+    }
+
+    private Step onHealed(final long nowNs) {
+        if (lease.state() == LeaseMachine.State.GRANTED) {
+            return onGranted(nowNs);
+        }
+        final FencegateException failure = failure();
+        if (failure instanceof LeaseLostException) {
+            return Step.FINISH;
+        }
+        fenced.addSuppressed(failure);
+        waiter.completeExceptionally(fenced);
+        mayBeGranted = true;
+        return Step.ACQUIRE;
+    }
+
+    private Step startRelease(final long nowNs) {
+        dispose();
+        if (loop.isReconnecting()) {
+            return step;
+        }
+        lease().release(granted, nowNs);
+        return Step.RELEASING;
+    }
+
+    private Step onReleaseEnded(final long nowNs) {
+        final FencegateException failure = failure();
+        if (failure == null || failure instanceof LeaseLostException) {
+            return Step.FINISH;
+        }
+        // A lease that may not be released has to expire before the next tenure can get a new token.
+        return isTransient(failure)
+                ? Step.RELEASE
+                : after(waiter.request.ttl().toNanos() + 2 * RETRY_NS, nowNs, Step.FINISH);
+    }
+
+    private Step finish() {
+        onReleased();
+        return Step.DONE;
+    }
+
+    private Step after(final long delayNs, final long nowNs, final Step next) {
+        isPaused = true;
+        resumeNs = nowNs + delayNs;
+        return next;
+    }
+
+    private LeaseMachine lease() {
+        if (lease == null) {
+            lease = new LeaseMachine(loop.sequencer().engine(), slot.name(), this);
+        }
+        return lease;
+    }
+
+    private FencegateException failure() {
+        return loop.sequencer().failureOf(lease);
+    }
+
+    private static boolean isTransient(final FencegateException failure) {
+        return failure instanceof NotReachableException
+                || failure instanceof LeaseRefusedException refused
+                        && refused.verdict() == LeaseVerdict.REQUEST_TOO_OLD;
+    }
+
+    @Override
+    public void onProgress() {
+        if (lease.state() == LeaseMachine.State.KEEPING) {
+            onRenewed(lease.grant());
+        } else {
+            wake();
+        }
+    }
+
+    @Override
+    public void onKeeperEvent(final KeeperNews event) {
+        switch (event) {
+            case RENEWED -> isRenewalOverdue = false;
+            case DANGER -> isRenewalOverdue = true;
+            case UNCONFIRMED -> onUnconfirmed();
+            case LOST -> lose("its lease expired or was revoked", failure());
+            default -> throw new IllegalStateException("event=" + event);
+        }
+        if (step != Step.HELD) {
+            wake();
+        }
+    }
+
+    @Override
+    void onClientGone(final String reason) {
+        lose(reason, null);
+        dispose();
+        if (step == Step.HELD || step == Step.RELEASE || step == Step.RELEASING || step == Step.FINISH) {
+            // An unlock does not wait for a release that has to go through the next client.
+            onReleased();
+        }
+        if (lease != null) {
+            lease.detach();
+            lease = null;
+        }
+        mayBeGranted |= step == Step.ACQUIRING || step == Step.HEALING;
+        step = switch (step) {
+            case ACQUIRE, ACQUIRING, HEALING -> Step.ACQUIRE;
+            case OPENING, HELD, RELEASE, RELEASING -> Step.RELEASE;
+            case FINISH, DONE -> step;
+        };
+    }
+
+    @Override
+    boolean isReleasing() {
+        return step == Step.RELEASING;
+    }
+
+    @Override
+    boolean isDone() {
+        return step == Step.DONE;
+    }
+
+    @Override
+    boolean isResting() {
+        return step == Step.HELD && !isWriting() && waiter.request.ttl().toSeconds() >= 1;
+    }
+
+    @Override
+    String awaitedServer() {
+        return step == Step.OPENING && !isOpen() ? "gateway" : "sequencer";
+    }
+
+    @Override
+    boolean isConfirmed() {
+        return lease != null && lease.isConfirmed(System.nanoTime());
+    }
+
+    @Override
+    String unconfirmedReason() {
+        return "the sequencer confirmed no renewal within the TTL";
+    }
+
+    @Override
+    void stopRenewing() {
+        if (lease != null && lease.state() == LeaseMachine.State.KEEPING) {
+            lease.stop();
+        }
+    }
+}

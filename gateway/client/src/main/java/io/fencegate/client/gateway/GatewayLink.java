@@ -1,0 +1,477 @@
+package io.fencegate.client.gateway;
+
+import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.GatewayWentBackException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.link.CallTimer;
+import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.session.Backoff;
+import io.fencegate.client.session.CallTimes;
+import io.fencegate.client.session.Jitter;
+import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.leader.LeaderSearch;
+import io.fencegate.client.session.leader.SilenceTimer;
+import io.fencegate.client.session.writer.GatewayIdentity;
+import io.fencegate.client.session.writer.SessionPort;
+import io.fencegate.client.session.writer.WindowPool;
+import io.fencegate.client.session.writer.WriteWindow;
+import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.client.session.writer.WriterSessions;
+import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wakeup.DriverAccess;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Verdict;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+/**
+ * The session with one gateway, which all writers and reads of a client share. It connects at first use, and reconnects
+ * with backoff for as long as a session is needed. With a replicated gateway it follows the leader. Nothing here
+ * blocks.
+ *
+ * <p>Used on the client's thread.
+ */
+public final class GatewayLink implements AutoCloseable {
+    private static final Jitter JITTER = boundNs -> ThreadLocalRandom.current().nextLong(boundNs + 1);
+    private static final long POLL_GAP_MAX_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LINK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final WriterSessions writers = new WriterSessions();
+    private final SessionPort disconnected = new Disconnected();
+    private final Settings settings;
+    private final GatewayPlace gateway;
+    private final AeronLink link;
+    private final ClientThread thread;
+    private final CallTimer timer;
+    private final Backoff backoff;
+    private final RetryTimer helloRetry;
+    private final RetryTimer readRetry;
+    private final SilenceTimer silence = new SilenceTimer();
+
+    /** Null for a single gateway. */
+    private final LeaderFinder finder;
+
+    private GatewaySession session;
+    private GatewayIdentity known;
+    private GatewayWentBackException wentBack;
+    private boolean isWentBackUnreported;
+    private Verdict helloRefusal;
+    private String lossReason = "";
+    private long sessions;
+    private long linkPolledNs;
+    private long neededNs;
+    private int payloadLengthMax;
+    private boolean isSessionRequested;
+    private boolean isSessionMissed;
+    private boolean isClosed;
+
+    /**
+     * The gateway's address, and how the client connects to it.
+     *
+     * @param channel the gateway's channel, or the channels of its members
+     * @param login the credentials
+     * @param clientId the client's ID
+     * @param label the client's label; may be empty
+     * @param times the timeouts and the backoff
+     */
+    public record Settings(String channel, Login login, long clientId, String label, CallTimes times) {}
+
+    /** Creates a link that connects on first use. {@code timer} times the blocking calls to this gateway. */
+    public GatewayLink(
+            final Settings settings, final AeronLink link, final ClientThread thread, final CallTimer timer) {
+        this.thread = thread;
+        this.settings = settings;
+        this.gateway = GatewayPlace.of(settings.channel(), settings.login());
+        this.link = link;
+        this.timer = timer;
+        this.backoff = settings.times().newBackoff(JITTER);
+        this.helloRetry = settings.times().newRetryTimer();
+        this.readRetry = settings.times().newRetryTimer();
+        this.finder = gateway.members().isEmpty()
+                ? null
+                : new LeaderFinder(link, gateway, settings.clientId(), settings.label(), settings.times());
+    }
+
+    /** Starts a writer with a window of its own. It throws what {@link WriterSessions#add} throws. */
+    public WriterSession open(final Grant grant, final WriteWindow window, final long writeTimeoutNs) {
+        return add(new WriterSession(grant, window, settings.times(), writeTimeoutNs, JITTER));
+    }
+
+    /** Starts a writer that borrows its window. */
+    public WriterSession open(final Grant grant, final WindowPool windows, final long writeTimeoutNs) {
+        return add(new WriterSession(grant, windows, settings.times(), writeTimeoutNs, JITTER));
+    }
+
+    private WriterSession add(final WriterSession writer) {
+        writer.expect(known);
+        writers.add(writer, timer.nowNs());
+        return writer;
+    }
+
+    /** Closes a writer, and lets the gateway reclaim its fence unless {@code keepsFence} is set. */
+    public void close(final WriterSession writer, final boolean keepsFence) {
+        if (writer.life().state() == WriterState.CLOSED) {
+            return;
+        }
+        writer.close();
+        if (session() != null && keepsFence) {
+            session.dropRoute(writer);
+        } else if (session() != null) {
+            session.onClosed(writer);
+        }
+    }
+
+    /** Returns the port to pass to a writer's offer, after {@link #reopenAfterPause} if nothing is in flight. */
+    public SessionPort portForOffer(final WriterSession writer) {
+        if (writer.window().inFlight() == 0) {
+            reopenAfterPause(writer);
+        }
+        return port();
+    }
+
+    /**
+     * Makes a writer open again if the session was not polled for a while. The session may have ended unnoticed, and a
+     * write to it would be in doubt. Returns whether there was such a pause.
+     */
+    public boolean reopenAfterPause(final WriterSession writer) {
+        final boolean hasPaused = session == null || System.nanoTime() - session.polledNs() > POLL_GAP_MAX_NS;
+        if (hasPaused) {
+            writer.askAgain();
+        }
+        return hasPaused;
+    }
+
+    private SessionPort port() {
+        return session != null && session.isActive() ? session : disconnected;
+    }
+
+    public WriterSessions writers() {
+        return writers;
+    }
+
+    public Settings settings() {
+        return settings;
+    }
+
+    public GatewayPlace address() {
+        return gateway;
+    }
+
+    /** Returns the attempt timer of reads, of which one at a time is in progress. */
+    public RetryTimer readRetry() {
+        return readRetry;
+    }
+
+    public ClientThread thread() {
+        return thread;
+    }
+
+    public CallTimer timer() {
+        return timer;
+    }
+
+    /** Returns the Aeron client for a replay's own connection, or null while there is none. */
+    public Aeron aeronForReplay() {
+        if (isClosed) {
+            throw new IllegalStateException("The replay's client is closed. Start a new replay on an open client.");
+        }
+        return link.get();
+    }
+
+    /** Sets whether a read or a pin needs a session. */
+    public void requestSession(final boolean isWanted) {
+        isSessionRequested = isWanted;
+    }
+
+    /** Runs a duty cycle for the session and for the writers that have something to do. */
+    public int poll() {
+        final long nowNs = timer.nowNs();
+        return pollSession(nowNs) + writers.work(nowNs, port());
+    }
+
+    /** Only receives responses, so that they need not wait for the clock and the timeouts. */
+    public int pollResponses() {
+        return session == null ? 0 : session.pollResponses();
+    }
+
+    /** Returns the media driver that can wake a thread for this session's responses, or null. */
+    public DriverAccess watchedDriver() {
+        return session == null ? null : session.watchedDriver();
+    }
+
+    /** Runs a duty cycle for the session and one writer. */
+    public int poll(final WriterSession writer) {
+        final long nowNs = timer.nowNs();
+        return pollSession(nowNs) + writer.work(nowNs, port());
+    }
+
+    private int pollSession(final long nowNs) {
+        if (nowNs - linkPolledNs >= LINK_INTERVAL_NS) {
+            linkPolledNs = nowNs;
+            link.poll();
+        }
+        if (finder != null) {
+            return isClosed ? 0 : pollLeader(nowNs) + findLeader(nowNs);
+        }
+        if (session == null) {
+            return isClosed || !backoff.mayTry(nowNs) || !isNeeded() ? 0 : connect(nowNs);
+        }
+        final boolean wasActive = session.isActive();
+        final int workCount = session.poll(timer.realNs());
+        if (session.isActive()) {
+            if (!wasActive) {
+                onWelcome();
+            } else if (session.hasServed()) {
+                backoff.onSuccess();
+            }
+        } else if (!session.isLost() && helloRetry.isLate(nowNs)) {
+            session.lose("timedOut=Hello");
+        }
+        if (session.isLost()) {
+            drop(nowNs);
+            return workCount + 1;
+        }
+        return workCount;
+    }
+
+    private int pollLeader(final long nowNs) {
+        if (session == null) {
+            return 0;
+        }
+        final int workCount = session.poll(timer.realNs());
+        if (session.isLost()) {
+            lossReason = session.lossReason();
+            if (session.hasServed()) {
+                backoff.onSuccess();
+            } else {
+                backoff.onFailure(nowNs);
+            }
+            CloseHelper.close(session);
+            session = null;
+            return workCount + 1;
+        }
+        return workCount;
+    }
+
+    private int findLeader(final long nowNs) {
+        if (!isLeaderWanted(nowNs)) {
+            finder.close();
+            return 0;
+        }
+        helloRefusal = null;
+        final GatewaySession found = finder.poll(nowNs, session != null, true);
+        if (found != null) {
+            if (session != null) {
+                lossReason = "replaced=leader";
+                session.close();
+            }
+            session = found;
+            silence.reset();
+            onWelcome();
+            return 1;
+        }
+        if (session == null && finder.refusal() != null) {
+            helloRefusal = finder.refusal();
+            finder.close();
+            backoff.onFailure(nowNs);
+        }
+        return 0;
+    }
+
+    private boolean isLeaderWanted(final long nowNs) {
+        if (session != null) {
+            neededNs = nowNs;
+            return silence.isSilent(nowNs, session.isWaiting(), session.responses());
+        }
+        if (isNeeded()) {
+            neededNs = nowNs;
+            return finder.isSearching() || backoff.mayTry(nowNs);
+        }
+        // The next call may come soon, and can use the connections of the one that timed out.
+        return finder.isSearching() && nowNs - neededNs < settings.times().attemptTimeoutNs();
+    }
+
+    private boolean isNeeded() {
+        return isSessionRequested || isSessionMissed || writers.isAnyActive();
+    }
+
+    /** Returns false from when a session is needed until there is one, and keeps connecting for that long. */
+    public boolean checkSession() {
+        isSessionMissed = session() == null && refusal() == null && isNeeded();
+        return !isSessionMissed;
+    }
+
+    private int connect(final long nowNs) {
+        try {
+            final Aeron aeron = link.get();
+            if (aeron == null) {
+                return 0;
+            }
+            session = new GatewaySession(aeron, gateway, settings.clientId(), sessions + 1, settings.label());
+            sessions++;
+            // Another gateway may be at that address by now, or the credentials may have changed.
+            helloRefusal = isFinal(helloRefusal) ? null : helloRefusal;
+            helloRetry.next(nowNs);
+        } catch (final AeronException | IllegalStateException ex) {
+            link.onError(ex);
+            lossReason = "unreachable=mediaDriver";
+            backoff.onFailure(nowNs);
+        }
+        return 1;
+    }
+
+    private void onWelcome() {
+        payloadLengthMax = session.payloadLengthMax();
+        helloRefusal = null;
+        helloRetry.onAnswered();
+        final GatewayIdentity found = session.identity();
+        if (known != null && !known.mayBecome(found)) {
+            wentBack = new GatewayWentBackException(
+                    known.journalId(), known.generation(), found.journalId(), found.generation());
+            isWentBackUnreported = !writers.isAnyActive();
+        }
+        known = found;
+    }
+
+    private void drop(final long nowNs) {
+        if (session.refusal() != null) {
+            helloRefusal = session.refusal();
+        }
+        lossReason = session.lossReason();
+        CloseHelper.close(session);
+        session = null;
+        backoff.onFailure(nowNs);
+    }
+
+    /** Returns the active session, or null. */
+    public GatewaySession session() {
+        return session != null && session.isActive() ? session : null;
+    }
+
+    /**
+     * Returns a new exception that says how the gateway's journal was replaced or restored, or null if it never was.
+     */
+    GatewayWentBackException wentBack() {
+        return wentBack == null
+                ? null
+                : new GatewayWentBackException(
+                        wentBack.journalIdKnown(),
+                        wentBack.generationKnown(),
+                        wentBack.journalIdFound(),
+                        wentBack.generationFound());
+    }
+
+    /** Throws, once, if the gateway's journal was replaced or restored while no writer could report that. */
+    public void checkWentBack() {
+        if (isWentBackUnreported) {
+            isWentBackUnreported = false;
+            throw wentBack();
+        }
+    }
+
+    /** Returns the exception for a call that has timed out. */
+    public FencegateException unreachable(final String details) {
+        if (helloRefusal == Verdict.SESSION_LIMIT || isFinal(helloRefusal)) {
+            return new RefusedException(helloRefusal, "", 0, "refused=Hello");
+        }
+        if (finder != null) {
+            return NotReachableException.ofGateway("unreachable=gateway " + details + noLeader(), link.lastError());
+        }
+        final String refusal = helloRefusal == null ? "" : " verdict=" + helloRefusal;
+        return NotReachableException.ofGateway(
+                "unreachable=gateway channel=" + settings.channel() + " " + details + refusal, link.lastError());
+    }
+
+    /** Returns a sentence to append to the details of a timeout while no member leads; otherwise empty. */
+    public String noLeader() {
+        return finder == null ? "" : finder.report();
+    }
+
+    /** Returns the transport's last error, or null. */
+    public Throwable lastError() {
+        return link.lastError();
+    }
+
+    /** Returns the verdict with which the gateway refuses this client for good, or null. */
+    public Verdict refusal() {
+        return isFinal(helloRefusal) ? helloRefusal : null;
+    }
+
+    /** Whether retrying cannot help. The callers are told, and a later call tries again. */
+    private static boolean isFinal(final Verdict refusal) {
+        return LeaderSearch.isFinal(refusal);
+    }
+
+    /** Returns the longest payload in bytes, as of the last session. */
+    public int payloadLengthMax() {
+        return Math.min(payloadLengthMax, WireLimits.PAYLOAD_LENGTH_MAX);
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        writers.close();
+        CloseHelper.closeAll(finder, session);
+        session = null;
+    }
+
+    /** The writers' port while there is no active session. It sends nothing. */
+    private final class Disconnected implements SessionPort {
+        @Override
+        public long number() {
+            return NONE;
+        }
+
+        @Override
+        public String lossReason() {
+            return session != null && session.isLost() ? session.lossReason() : lossReason;
+        }
+
+        @Override
+        public Verdict refusal() {
+            return GatewayLink.this.refusal();
+        }
+
+        @Override
+        public GatewayIdentity identity() {
+            return known;
+        }
+
+        @Override
+        public int payloadLengthMax() {
+            return payloadLengthMax;
+        }
+
+        @Override
+        public long offerOpen(final WriterSession writer) {
+            return 0;
+        }
+
+        @Override
+        public boolean offerWrite(
+                final int handle,
+                final long token,
+                final long sequence,
+                final int payloadCrc,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            return false;
+        }
+
+        @Override
+        public void lose(final String reason) {
+            if (session != null) {
+                session.lose(reason);
+            }
+        }
+    }
+}

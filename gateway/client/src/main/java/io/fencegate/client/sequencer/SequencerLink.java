@@ -1,0 +1,195 @@
+package io.fencegate.client.sequencer;
+
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LeaseLostException;
+import io.fencegate.client.error.LoginRefusedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.WaitCancelledException;
+import io.fencegate.client.link.AeronLink;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.login.LoginSupplier;
+import io.fencegate.client.session.CallTimes;
+import io.fencegate.client.session.Jitter;
+import io.fencegate.client.session.RequestIds;
+import io.fencegate.client.session.engine.LeaseEngine;
+import io.fencegate.client.session.engine.LeaseMachine;
+import io.fencegate.client.session.lease.CommandKind;
+import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.SequencerTransport;
+import io.fencegate.core.login.LoginPlace;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Connects a client's {@link LeaseEngine} to the sequencer over Aeron, and explains its failures as exceptions. It
+ * connects at first use.
+ *
+ * <p>Used on the client's thread.
+ */
+public final class SequencerLink implements SequencerTransport, AutoCloseable {
+    private final CommandPublisher publisher = new CommandPublisher();
+    private final LeaseEngine engine;
+    private final Settings settings;
+    private final AeronLink link;
+    private final IdentifyPublisher identify;
+    private final LoginSupplier logins;
+    private final SequencerConnection connection;
+    private boolean isStarted;
+    private boolean isClosed;
+
+    /**
+     * The sequencer's address, and how the client connects to it.
+     *
+     * @param ingressEndpoints the sequencer nodes
+     * @param egressChannel the response channel
+     * @param login the credentials
+     * @param clientId the client's ID
+     * @param label the client's label; may be empty
+     * @param times the timeouts and the backoff
+     */
+    public record Settings(
+            String ingressEndpoints, String egressChannel, Login login, long clientId, String label, CallTimes times) {}
+
+    /** {@code seed} must be random, so that two processes of one holder use different request IDs. */
+    public SequencerLink(final Settings settings, final AeronLink link, final long seed) {
+        final SplittableRandom random = new SplittableRandom(seed);
+        final Jitter jitter = boundNs -> boundNs <= 0 ? 0 : random.nextLong(boundNs + 1);
+        final CallTimes times = settings.times();
+        this.settings = settings;
+        this.link = link;
+        this.engine = new LeaseEngine(settings.clientId(), times, new RequestIds(seed), jitter, System.nanoTime());
+        this.identify = new IdentifyPublisher(settings.clientId(), settings.label());
+        this.logins = new LoginSupplier(settings.login(), LoginPlace.SEQUENCER);
+        this.connection = new SequencerConnection(
+                link,
+                settings.ingressEndpoints(),
+                settings.egressChannel(),
+                logins,
+                times.newRetryTimer(),
+                times.newBackoff(jitter),
+                new EgressAdapter(engine.session()));
+    }
+
+    public LeaseEngine engine() {
+        return engine;
+    }
+
+    /** Whether the link has been used and is not closed. Only then does it need duty cycles. */
+    public boolean isActive() {
+        isStarted = isStarted || !engine.isIdle();
+        return isStarted && !isClosed;
+    }
+
+    /** The first half of a duty cycle: receives responses and runs the engine. {@link #flush()} is the second. */
+    public int receive() {
+        final long realNs = System.nanoTime();
+        final int workCount = connection.poll(realNs);
+        if (logins.takeHopeless()) {
+            engine.session().giveUp();
+        }
+        return workCount + engine.work(realNs);
+    }
+
+    /** Sends the commands that are due, and returns the work count. */
+    public int flush() {
+        return engine.send(this);
+    }
+
+    /** Returns whether there is a session. Later duty cycles start one if there is none. */
+    public boolean checkSession() {
+        isStarted = true;
+        return connection.isConnected();
+    }
+
+    /** Tries once to cancel an acquire that may be queued. If that is lost, the wait runs out by itself. */
+    public void cancelOnce(final LeaseCommand acquire) {
+        if (acquire != null && acquire.mayBeQueued() && connection.isConnected()) {
+            publisher.send(LeaseCommand.cancelWait(engine.requestIds().next(), acquire), connection);
+        }
+    }
+
+    @Override
+    public long epoch() {
+        return connection.isConnected() ? connection.epoch() : DISCONNECTED;
+    }
+
+    @Override
+    public boolean send(final LeaseCommand command) {
+        return identify.ensureSent(connection.epoch(), connection) && publisher.send(command, connection);
+    }
+
+    @Override
+    public void drop(final long realNs) {
+        connection.drop(realNs);
+    }
+
+    /** Returns why a machine's last operation failed, or null if it did not. */
+    public FencegateException failureOf(final LeaseMachine machine) {
+        return switch (machine.state()) {
+            case REFUSED -> {
+                final long token = machine.grant() == null
+                        ? machine.command().answer().token()
+                        : machine.grant().token();
+                yield Refusals.of(machine.resource(), token, machine.response());
+            }
+            case LOST -> new LeaseLostException(machine.loss());
+            case CANCELLED -> new WaitCancelledException(machine.resource());
+            case TIMED_OUT -> unreachable(machine.command());
+            default -> null;
+        };
+    }
+
+    /** Returns why the sequencer refuses the login, or null. */
+    public LoginRefusedException loginRefusal() {
+        return logins.refusal() == null || connection.isConnected()
+                ? null
+                : new LoginRefusedException(
+                        logins.refusal(),
+                        logins.name(),
+                        "unreachable=sequencer endpoints=" + settings.ingressEndpoints());
+    }
+
+    /** Returns why a command got no response, as far as that is known. */
+    public FencegateException unreachable(final LeaseCommand command) {
+        return unreachable(command.kind(), command.resource(), command.isTimedOut());
+    }
+
+    /** Like {@link #unreachable(LeaseCommand)}, for a command that may not have been started. */
+    public FencegateException unreachable(final CommandKind kind, final String resource, final boolean isTimedOut) {
+        final boolean isConnected = connection.isConnected();
+        final String details = "unreachable=sequencer endpoints=" + settings.ingressEndpoints() + " connected="
+                + isConnected + " command=" + kind + " resource=" + resource + " callTimeoutMs="
+                + TimeUnit.NANOSECONDS.toMillis(settings.times().callTimeoutNs());
+        if (Thread.currentThread().isInterrupted() && !isTimedOut) {
+            return new NotReachableException(
+                    "The thread was interrupted: " + details + ". The call can be retried.", null);
+        }
+        if (logins.refusal() != null && !isConnected) {
+            return new LoginRefusedException(logins.refusal(), logins.name(), details);
+        }
+        if (!link.isConnected()) {
+            return new NotReachableException(
+                    "Cannot reach the sequencer without a running media driver: " + details
+                            + ". Start the driver; the client reconnects automatically.",
+                    link.lastError());
+        }
+        if (isConnected) {
+            return new NotReachableException(
+                    "The sequencer did not respond: " + details
+                            + ". Check that a majority of its nodes are running and connected.",
+                    null);
+        }
+        final Throwable cause = connection.lastError();
+        return new NotReachableException(
+                "No sequencer node responded: " + details
+                        + ". Check that the nodes are running, that these are their ingress endpoints, and that"
+                        + " they can reach this client's egress channel.",
+                cause == null ? link.lastError() : cause);
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        connection.close();
+    }
+}

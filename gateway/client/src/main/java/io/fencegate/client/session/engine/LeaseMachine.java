@@ -1,0 +1,404 @@
+package io.fencegate.client.session.engine;
+
+import io.fencegate.client.session.RequestIds;
+import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.heal.HealSession;
+import io.fencegate.client.session.lease.AcquireSession;
+import io.fencegate.client.session.lease.Fence;
+import io.fencegate.client.session.lease.KeeperNews;
+import io.fencegate.client.session.lease.KeeperSession;
+import io.fencegate.client.session.lease.LeaseAnswer;
+import io.fencegate.client.session.lease.LeaseCommand;
+import io.fencegate.client.session.lease.LeaseLoss;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.LeaseVerdict;
+
+/**
+ * The lease state machine: it acquires, keeps, heals and releases the lease of one resource, one operation at a time.
+ *
+ * <pre>
+ *   acquire() --&gt; ACQUIRING --+--&gt; GRANTED --keep()--&gt; KEEPING --&gt; LOST
+ *   heal()    --&gt; HEALING   --+--&gt; REFUSED, LOST, CANCELLED or TIMED_OUT
+ *   release() --&gt; RELEASING -----&gt; RELEASED, REFUSED or TIMED_OUT
+ * </pre>
+ *
+ * <p>Starting an operation stops the previous one. An operation never fails for lack of room: the machine waits until
+ * its {@link LeaseEngine} admits it. Times are those of the monotonic clock. Not thread-safe.
+ */
+public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.Owner {
+    /** The operation in progress, or the result of the last one. */
+    public enum State {
+        IDLE,
+        ACQUIRING,
+        HEALING,
+        KEEPING,
+        RELEASING,
+        GRANTED,
+        RELEASED,
+        REFUSED,
+        LOST,
+        CANCELLED,
+        TIMED_OUT
+    }
+
+    /** Receives a machine's progress inside the call that causes it. It may stop the machine. */
+    public interface Listener {
+        /** Called when the state, the queue position, the command or the confirmed grant may have changed. */
+        void onProgress();
+
+        /** Called for each event of a kept lease, after {@link #onProgress()} for a new grant. */
+        default void onKeeperEvent(final KeeperNews event) {}
+    }
+
+    private final LeaseEngine engine;
+    private final String resource;
+    private Listener listener;
+    private State state = State.IDLE;
+    private AcquireSession acquire;
+    private HealSession heal;
+    private KeeperSession keeper;
+    private LeaseCommand release;
+    private Grant grant;
+    private long ttlMs;
+    private long waitMs;
+    private boolean isCancelled;
+    private boolean isAbandoned;
+    private boolean isShared;
+
+    /** Null unless the machine waits for room. It belongs to the engine. */
+    LeaseEngine.Priority waitingAt;
+
+    public LeaseMachine(final LeaseEngine engine, final String resource, final Listener listener) {
+        this.engine = engine;
+        this.resource = resource;
+        this.listener = listener;
+    }
+
+    /** Starts to acquire the lease. A wait of 0 does not queue. */
+    public void acquire(final long leaseTtlMs, final long queueWaitMs, final long realNs) {
+        start(State.ACQUIRING, null, realNs);
+        ttlMs = leaseTtlMs;
+        waitMs = queueWaitMs;
+        work();
+    }
+
+    /** Asks to end the acquire in progress. A grant can win the race. */
+    public void cancel() {
+        if (state != State.ACQUIRING || acquire != null && acquire.isCancelRequested()) {
+            return;
+        }
+        isCancelled = true;
+        if (acquire != null) {
+            acquire.giveUp();
+        }
+        wake();
+    }
+
+    /** Cancels the acquire, and lets it finish even while the engine closes. */
+    public void abandon() {
+        isAbandoned = true;
+        cancel();
+    }
+
+    /** Renews the lease that was just {@link State#GRANTED}. No other machine of this client may use that lease. */
+    public void keep(final long realNs) {
+        startKeeping(grant, remainingMs(), firstSentNs(), realNs);
+        keeper.deferFirstRenewal();
+    }
+
+    /**
+     * Renews a lease that other handles of this client may release or shorten. The first renewal is due at once. The
+     * arguments are those of a {@link KeeperSession}.
+     */
+    public void keepShared(final Grant held, final long remainingMs, final long firstSentNs, final long realNs) {
+        startKeeping(held, remainingMs, firstSentNs, realNs);
+        isShared = true;
+        engine.observers().add(this, engine.session().commands());
+    }
+
+    private void startKeeping(final Grant held, final long remainingMs, final long firstSentNs, final long realNs) {
+        start(State.KEEPING, held, realNs);
+        keeper = new KeeperSession(held, remainingMs, firstSentNs, engine.realNs(), engine.jitter());
+        wake();
+    }
+
+    /** Starts to replace a held lease whose token is not above a gateway's fence. */
+    public void heal(final Grant refused, final Fence fence, final long realNs) {
+        start(State.HEALING, refused, realNs);
+        heal = new HealSession(refused, fence, engine.requestIds());
+        wake();
+    }
+
+    /** Starts to release a lease. */
+    public void release(final Grant held, final long realNs) {
+        start(State.RELEASING, held, realNs);
+        work();
+    }
+
+    /** Stops the operation in progress and drops its command. The sequencer may still apply that command. */
+    public void stop() {
+        if (isBusy()) {
+            engine.session().forget(command());
+            end(State.IDLE);
+        }
+    }
+
+    /** Stops all calls to the listener. The commands in flight are left to the closing of the client. */
+    public void detach() {
+        listener = () -> {};
+    }
+
+    private void start(final State operation, final Grant held, final long realNs) {
+        stop();
+        engine.advanceClock(realNs);
+        state = operation;
+        grant = held;
+        acquire = null;
+        heal = null;
+        keeper = null;
+        release = null;
+        isCancelled = false;
+    }
+
+    private int end(final State result) {
+        state = result;
+        engine.stopWaiting(this);
+        engine.scheduler().cancelTimer(this);
+        if (isShared) {
+            isShared = false;
+            engine.observers().remove(this);
+        }
+        return 1;
+    }
+
+    /** Applies the responses so far and starts the command that is due. Returns the work count. */
+    public int work() {
+        if (!isBusy() || engine.isClosing() && state != State.RELEASING && !isAbandoned) {
+            return 0;
+        }
+        if (state == State.KEEPING) {
+            return workKeeper();
+        }
+        final int workCount = switch (state) {
+            case ACQUIRING -> acquire == null ? beginAcquire() : workAcquire();
+            case HEALING -> workHeal();
+            default -> workRelease();
+        };
+        listener.onProgress();
+        return workCount;
+    }
+
+    private int beginAcquire() {
+        if (isCancelled) {
+            return end(State.CANCELLED);
+        }
+        if (!engine.tryAdmit(this, LeaseEngine.Priority.ACQUIRE)) {
+            return 0;
+        }
+        final RequestIds requestIds = engine.requestIds();
+        final LeaseCommand command =
+                LeaseCommand.acquire(engine.clientId(), requestIds.next(), resource, ttlMs, waitMs);
+        acquire = new AcquireSession(command, requestIds, engine.times().callTimeoutNs());
+        begin(command);
+        return 1;
+    }
+
+    private int workAcquire() {
+        if (!mayContinueAcquire()) {
+            return 0;
+        }
+        int workCount = 0;
+        AcquireSession.State before;
+        do {
+            before = acquire.state();
+            begin(acquire.next(engine.nowNs()));
+            workCount += acquire.state() == before ? 0 : 1;
+        } while (acquire.state() != before && !acquire.isDone());
+        if (acquire.isDone()) {
+            engine.session().forget(acquire.acquire());
+            grant = acquire.state() == AcquireSession.State.GRANTED ? acquire.grant() : null;
+            end(
+                    switch (acquire.state()) {
+                        case GRANTED -> State.GRANTED;
+                        case REFUSED -> State.REFUSED;
+                        case CANCELLED -> State.CANCELLED;
+                        default -> State.TIMED_OUT;
+                    });
+        }
+        return workCount;
+    }
+
+    /** A follow-up command takes its predecessor's room in the window, but a queued acquire has none to pass on. */
+    private boolean mayContinueAcquire() {
+        final LeaseCommand command = acquire.acquire();
+        final boolean leavesQueue = acquire.state() == AcquireSession.State.ACQUIRING
+                && command.answer().wasQueued()
+                && (command.isDone() || acquire.isCancelRequested());
+        return !leavesQueue && !engine.session().isFull()
+                || engine.tryAdmit(
+                        this, command.isDone() ? LeaseEngine.Priority.RENEWAL : LeaseEngine.Priority.CLEAN_UP);
+    }
+
+    private int workHeal() {
+        final boolean needsRoom = heal.command() == null || engine.session().isFull();
+        if (needsRoom && !engine.tryAdmit(this, LeaseEngine.Priority.CLEAN_UP)) {
+            return 0;
+        }
+        final LeaseCommand next = heal.next();
+        begin(next);
+        return switch (heal.state()) {
+            case HEALED -> {
+                grant = heal.grant();
+                yield end(State.GRANTED);
+            }
+            case LOST -> end(State.LOST);
+            case REFUSED -> end(State.REFUSED);
+            case TIMED_OUT -> end(State.TIMED_OUT);
+            default -> next == null ? 0 : 1;
+        };
+    }
+
+    private int workRelease() {
+        if (release == null) {
+            if (!engine.tryAdmit(this, LeaseEngine.Priority.CLEAN_UP)) {
+                return 0;
+            }
+            release = LeaseCommand.release(engine.requestIds().next(), grant);
+            begin(release);
+            return 1;
+        }
+        if (!release.isDone()) {
+            return 0;
+        }
+        if (release.isTimedOut()) {
+            return end(State.TIMED_OUT);
+        }
+        return end(release.answer().verdict() == LeaseVerdict.RELEASED ? State.RELEASED : State.REFUSED);
+    }
+
+    private int workKeeper() {
+        final long realNs = engine.realNs();
+        int workCount = 0;
+        if (keeper.isRenewalDue(realNs) && engine.tryAdmit(this, LeaseEngine.Priority.RENEWAL)) {
+            final LeaseCommand renew = keeper.next(realNs, engine.requestIds());
+            renew.owner(this);
+            final long attemptNs = Math.min(keeper.attemptNs(), engine.times().attemptTimeoutNs());
+            engine.session().begin(renew, attemptNs, LeaseCommand.NO_DEADLINE);
+            workCount++;
+        }
+        if (keeper.grant() != grant) {
+            grant = keeper.grant();
+            listener.onProgress();
+        }
+        while (state == State.KEEPING) {
+            final KeeperNews event = keeper.news(realNs);
+            if (event == KeeperNews.NONE) {
+                engine.scheduler().wakeBy(this, realNs + keeper.quietNs(realNs));
+                break;
+            }
+            if (event == KeeperNews.LOST) {
+                engine.session().forget(keeper.renewal());
+                end(State.LOST);
+            }
+            listener.onKeeperEvent(event);
+            workCount++;
+        }
+        return workCount;
+    }
+
+    private void begin(final LeaseCommand command) {
+        if (command != null) {
+            command.owner(this);
+            engine.session().begin(command, engine.times().attemptTimeoutNs(), engine.deadlineOf(command));
+        }
+    }
+
+    @Override
+    public void wake() {
+        engine.scheduler().wake(this);
+    }
+
+    void observe(final LeaseCommand command) {
+        if (command != keeper.renewal()) {
+            keeper.observe(command, engine.realNs());
+            wake();
+        }
+    }
+
+    public String resource() {
+        return resource;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** Whether an operation is in progress. */
+    public boolean isBusy() {
+        return state == State.ACQUIRING || state == State.HEALING || state == State.KEEPING || state == State.RELEASING;
+    }
+
+    /** Whether the engine's window is full, so that the next command has not been started. */
+    public boolean isBackPressured() {
+        return waitingAt != null;
+    }
+
+    /** Whether the lease is being kept and its last confirmation has not run out. */
+    public boolean isConfirmed(final long realNs) {
+        return state == State.KEEPING && keeper.isConfirmed(realNs);
+    }
+
+    /** Returns a lower bound for the time left on a kept lease, as of the current duty cycle. */
+    public long confirmedNs() {
+        return keeper.leftNs(engine.realNs());
+    }
+
+    /** Returns the last reported queue position, from 1, or 0 if the machine is not queued. */
+    public int queuePosition() {
+        return state == State.ACQUIRING && acquire != null
+                ? acquire.acquire().answer().place()
+                : 0;
+    }
+
+    /** Returns the grant as last confirmed. It is null while acquiring and after a failed acquire. */
+    public Grant grant() {
+        return grant;
+    }
+
+    /** Returns the time that was left on a granted or kept lease when the sequencer last confirmed it. */
+    public long remainingMs() {
+        return keeper != null ? keeper.remainingMs() : response().remainingMs();
+    }
+
+    /** Returns when the command that last confirmed a granted or kept lease was first sent. */
+    public long firstSentNs() {
+        if (keeper != null) {
+            return keeper.firstSentNs();
+        }
+        return acquire != null ? acquire.firstSentNs() : command().pace().firstSentNs();
+    }
+
+    /** Returns the acquire, the release, the current step of a heal or the renewal in flight; null if there is none. */
+    public LeaseCommand command() {
+        if (acquire != null) {
+            return acquire.acquire();
+        }
+        if (heal != null) {
+            return heal.command();
+        }
+        return keeper != null ? keeper.renewal() : release;
+    }
+
+    /** Returns the response that decided an acquire, a heal or a release. */
+    public LeaseAnswer response() {
+        return acquire != null ? acquire.outcome() : command().answer();
+    }
+
+    /** Returns how a kept or healed lease was lost, or null. */
+    public LeaseLoss loss() {
+        if (keeper != null) {
+            return keeper.loss();
+        }
+        return heal == null ? null : heal.loss();
+    }
+}
