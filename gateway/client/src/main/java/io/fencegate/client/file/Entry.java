@@ -18,6 +18,7 @@ record Entry(Kind kind, long token, long number, Path path) {
 
     private static final Pattern NAME = Pattern.compile("(fence|staging|data)-([0-9]{19})-([0-9]{1,18})");
 
+    /** What an entry is, by the first part of its name. */
     enum Kind {
         /** An empty file: this token has been opened. */
         FENCE,
