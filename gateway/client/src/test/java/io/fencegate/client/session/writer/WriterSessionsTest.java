@@ -1,0 +1,125 @@
+package io.fencegate.client.session.writer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.session.CallTimes;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.PayloadCrc;
+import io.fencegate.core.grant.Token;
+import io.fencegate.core.grant.Verdict;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+/** Many writers on one session, with borrowed windows. */
+class WriterSessionsTest {
+    private final FakePort port = new FakePort();
+    private final WindowPool pool = new WindowPool(32, 1024);
+    private final WriterSessions writers = new WriterSessions();
+
+    @Test
+    void idleWritersAreNotVisitedAndReopenAfterTheOneThatHasAWrite() {
+        final List<WriterSession> all =
+                IntStream.rangeClosed(1, 200).mapToObj(this::open).toList();
+        assertFalse(all.stream().anyMatch(writer -> writer.isInBusyQueue || writer.isInOpenQueue));
+
+        port.number = SessionPort.NONE;
+        writers.work(1, port);
+        assertTrue(all.stream().allMatch(writer -> writer.life().state() == WriterState.RESUMING));
+        assertFalse(all.stream().anyMatch(writer -> writer.isInBusyQueue), "an outage costs nothing per cycle");
+
+        final WriterSession busy = all.get(100);
+        offer(busy, "a");
+        port.takeSent();
+        final long firstOpenId = port.openId + 1;
+        port.begin();
+        while (writers.hasBacklog()) {
+            writers.work(1, port);
+        }
+        assertEquals(Collections.nCopies(all.size(), "open"), port.takeSent());
+        busy.onOpened(firstOpenId, opened(busy));
+        writers.work(1, port);
+        assertEquals(List.of("1=a"), port.takeSent());
+
+        writers.close();
+        assertFalse(writers.isAnyActive());
+    }
+
+    @Test
+    void aBorrowedWindowGrowsWithItsContentsAndGoesToTheNextWriter() {
+        final WriterSession writer = open(1);
+        final WriterSession next = open(2);
+        assertSame(writer.window(), next.window());
+        offer(writer, "x".repeat(90));
+        offer(writer, "y".repeat(90));
+        assertTrue(writer.onAccepted(1, Verdict.ACCEPTED, 1, 1));
+        writer.window().remove();
+
+        port.takeSent();
+        port.isFull = true;
+        final List<String> expected = new ArrayList<>();
+        for (int sequence = 3; sequence <= 33; sequence++) {
+            final String payload = sequence + "z".repeat(20);
+            assertEquals(sequence, offer(writer, payload));
+            writer.window().attach(sequence);
+            expected.add(sequence + "=" + payload);
+        }
+        assertEquals(OfferCode.WINDOW_FULL, offer(writer, ""));
+        port.isFull = false;
+        writers.work(1, port);
+        assertEquals(expected, port.takeSent());
+
+        final WriteWindow borrowed = writer.window();
+        for (int sequence = 2; sequence <= 33; sequence++) {
+            writer.recycleWindow();
+            assertTrue(writer.onAccepted(sequence, Verdict.ACCEPTED, 1, sequence));
+            assertEquals(
+                    sequence == 2 ? null : (Object) sequence, writer.window().attachment(0));
+            writer.window().remove();
+        }
+        writer.recycleWindow();
+        assertNotSame(borrowed, writer.window());
+        assertEquals(1, offer(next, "b"));
+        assertSame(borrowed, next.window());
+    }
+
+    @Test
+    void onlyADeletionHasTheReservedChecksum() {
+        final WriterSession writer = open(1);
+        port.isFull = true;
+        assertEquals(1, offer(writer, ""));
+        assertEquals(0, writer.window().unsentCrc());
+        assertTrue(writer.withdraw());
+
+        assertEquals(1, writer.offerDeletion(port));
+        assertTrue(PayloadCrc.isDeletion(
+                writer.window().unsentCrc(), writer.window().unsentLength()));
+    }
+
+    private WriterSession open(final int serial) {
+        final Grant grant = new Grant("orders/" + serial, Token.of(1, serial), 11, 20_000, 0);
+        final WriterSession writer =
+                new WriterSession(grant, pool, new CallTimes(1_000, 100, 10, 80), 10_000, bound -> 0);
+        writers.add(writer, 1);
+        writers.work(1, port);
+        writer.onOpened(port.openId, opened(writer));
+        writers.work(1, port);
+        return writer;
+    }
+
+    private static Opened opened(final WriterSession writer) {
+        return new Opened(3, writer.grant().token(), 0, 0, 0, 0, 0, 0);
+    }
+
+    private long offer(final WriterSession writer, final String payload) {
+        return writer.offer(port, new UnsafeBuffer(payload.getBytes(StandardCharsets.US_ASCII)), 0, payload.length());
+    }
+}
