@@ -13,6 +13,11 @@
     <name>Fencegate :: codecs</name>
     <description>SBE codecs for the wire protocol and the journal</description>
 
+    <properties>
+        <!-- These tests only compute, so a second JVM would only add its start-up. -->
+        <test.forks>1</test.forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.agrona</groupId>

@@ -13,6 +13,11 @@
     <name>Fencegate :: tuning</name>
     <description>JVM options, profiles and host checks</description>
 
+    <properties>
+        <!-- These tests only compute, so a second JVM would only add its start-up. -->
+        <test.forks>1</test.forks>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.agrona</groupId>
