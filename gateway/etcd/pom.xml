@@ -41,6 +41,11 @@
             <artifactId>fencegate-testkit</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -51,5 +51,10 @@
             <artifactId>fencegate-testkit</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.fencegate</groupId>
+            <artifactId>fencegate-testsupport</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -1,8 +1,7 @@
 package io.fencegate.app;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.Signal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -92,11 +91,7 @@ final class Spawned implements AutoCloseable {
 
     /** Any signal, by its name without SIG. */
     void signal(final String name) throws IOException, InterruptedException {
-        assertEquals(
-                0,
-                new ProcessBuilder("/bin/sh", "-c", "kill -s " + name + " " + process.pid())
-                        .start()
-                        .waitFor());
+        Signal.send(process, name);
     }
 
     /** Waits until it has said something on standard error. */

@@ -19,10 +19,11 @@ import io.fencegate.client.external.LockService;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.testkit.EmbeddedFencegate;
+import io.fencegate.testsupport.Jvm;
+import io.fencegate.testsupport.Signal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,12 +95,13 @@ public abstract class LockServiceContract {
     @Test
     void aPausedHolderIsFenced() throws Exception {
         final Process holder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Jvm.JAVA,
                         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                         "--add-opens=java.base/java.util.zip=ALL-UNNAMED",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
-                        System.getProperty("java.class.path"),
+                        Jvm.CLASS_PATH,
                         holderMain().getName(),
                         address(),
                         root,
@@ -108,13 +110,13 @@ public abstract class LockServiceContract {
                 .start();
         try (BufferedReader output = holder.inputReader()) {
             final long pausedToken = Long.parseLong(nextReport(output));
-            signal(holder, "STOP");
+            Signal.send(holder, "STOP");
 
             try (HeldLock held = lock("orders").acquire()) {
                 assertTrue(held.token() > pausedToken);
                 assertEquals("before the pause", text(held));
                 held.write(bytes("successor"));
-                signal(holder, "CONT");
+                Signal.send(holder, "CONT");
                 holder.getOutputStream().write('\n');
                 holder.getOutputStream().flush();
 
@@ -323,14 +325,6 @@ public abstract class LockServiceContract {
             skipped.append(line).append('\n');
         }
         throw new IOException("the holder ended: " + skipped);
-    }
-
-    private static void signal(final Process process, final String name) throws IOException, InterruptedException {
-        assertEquals(
-                0,
-                new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
-                        .start()
-                        .waitFor());
     }
 
     private static byte[] bytes(final String text) {

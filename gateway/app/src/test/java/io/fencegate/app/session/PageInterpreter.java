@@ -5,6 +5,7 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.app.FencegateJvm;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.testsupport.Await;
+import io.fencegate.testsupport.Signal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -92,9 +93,7 @@ final class PageInterpreter implements AutoCloseable {
     /** Ctrl-C for a command that goes on. Returns its exit code. */
     int interrupt(final String line) throws IOException, InterruptedException {
         final Process process = lasting.remove(line);
-        new ProcessBuilder("/bin/sh", "-c", "kill -s " + CtrlC.SIGNAL + " " + process.pid())
-                .start()
-                .waitFor();
+        Signal.send(process, CtrlC.SIGNAL);
         if (!process.waitFor(60, TimeUnit.SECONDS)) {
             throw new AssertionError("does not end: " + line + ": " + text(line));
         }

@@ -3,9 +3,9 @@ package io.fencegate.core.fence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.fencegate.core.ScenarioFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,17 +97,6 @@ final class FenceScenarioTest {
     }
 
     private static Stream<Path> stories() {
-        try (Stream<Path> files = Files.list(
-                Path.of(FenceScenarioTest.class.getResource("/scenarios").toURI()))) {
-            final List<Path> stories = files.sorted().toList();
-            if (stories.isEmpty()) {
-                throw new IllegalStateException("no stories");
-            }
-            return stories.stream();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final URISyntaxException ex) {
-            throw new IllegalStateException(ex);
-        }
+        return ScenarioFiles.in("/scenarios");
     }
 }

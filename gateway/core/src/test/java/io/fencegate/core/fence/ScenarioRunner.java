@@ -2,12 +2,12 @@ package io.fencegate.core.fence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.fencegate.core.ScenarioFiles;
 import io.fencegate.core.grant.Verdict;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -67,7 +67,7 @@ final class ScenarioRunner implements AutoCloseable {
         final String[] words = sides[0].split("\\s+");
         final String step = words[0];
         final String name = words.length > 1 && words[1].indexOf('=') < 0 ? words[1] : "";
-        final Map<String, String> given = pairs(words, name.isEmpty() ? 1 : 2);
+        final Map<String, String> given = ScenarioFiles.pairs(place, words, name.isEmpty() ? 1 : 2);
         final Verdict verdict = take(step, name, given);
         if (!given.isEmpty()) {
             throw new IllegalArgumentException(place + ": this step knows no " + given.keySet());
@@ -79,7 +79,8 @@ final class ScenarioRunner implements AutoCloseable {
         final String[] expected = sides[1].split("\\s+");
         assertEquals(Verdict.valueOf(expected[0]), verdict, place);
         reached.add(step + " " + verdict);
-        pairs(expected, 1).forEach((fact, value) -> assertEquals(Long.parseLong(value), fact(name, fact), place));
+        ScenarioFiles.pairs(place, expected, 1)
+                .forEach((fact, value) -> assertEquals(Long.parseLong(value), fact(name, fact), place));
     }
 
     private Verdict take(final String step, final String name, final Map<String, String> given) {
@@ -149,17 +150,6 @@ final class ScenarioRunner implements AutoCloseable {
             throw new IllegalArgumentException(place + ": no such fact: " + fact);
         }
         return facts.get(fact);
-    }
-
-    private Map<String, String> pairs(final String[] words, final int from) {
-        final Map<String, String> pairs = new TreeMap<>();
-        for (int i = from; i < words.length; i++) {
-            final int equals = words[i].indexOf('=');
-            if (equals < 1 || pairs.put(words[i].substring(0, equals), words[i].substring(equals + 1)) != null) {
-                throw new IllegalArgumentException(place + ": no name=value, or twice: " + words[i]);
-            }
-        }
-        return pairs;
     }
 
     private String text(final Map<String, String> given, final String name) {

@@ -3,10 +3,10 @@ package io.fencegate.core.lease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.fencegate.core.ScenarioFiles;
 import io.fencegate.core.lease.command.LeaseLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -149,17 +149,6 @@ final class LeaseScenarioTest {
     }
 
     private static Stream<Path> stories() {
-        try (Stream<Path> files = Files.list(
-                Path.of(LeaseScenarioTest.class.getResource("/lease-scenarios").toURI()))) {
-            final List<Path> stories = files.sorted().toList();
-            if (stories.isEmpty()) {
-                throw new IllegalStateException("no stories");
-            }
-            return stories.stream();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final URISyntaxException ex) {
-            throw new IllegalStateException(ex);
-        }
+        return ScenarioFiles.in("/lease-scenarios");
     }
 }

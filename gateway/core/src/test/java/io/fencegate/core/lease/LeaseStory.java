@@ -3,6 +3,7 @@ package io.fencegate.core.lease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.core.ScenarioFiles;
 import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Principal;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.agrona.DirectBuffer;
@@ -115,7 +115,7 @@ final class LeaseStory {
     private void arrange(final String[] words) {
         switch (words[0]) {
             case "limits" -> {
-                final Map<String, String> given = pairs(words, 1);
+                final Map<String, String> given = ScenarioFiles.pairs(place, words, 1);
                 final long watches = optional(given, "watches", 9);
                 begin(new LeaseLimits(
                         (int) number(given, "leases"),
@@ -129,7 +129,7 @@ final class LeaseStory {
             }
             case "term" -> law.tokens().onTerm(Long.parseLong(words[1]));
             case "serials" -> {
-                final long left = number(pairs(words, 1), "left");
+                final long left = number(ScenarioFiles.pairs(place, words, 1), "left");
                 final TokenSequence tokens = law.tokens();
                 tokens.restore(tokens.termOffset(), tokens.leadershipTermId(), Token.SERIAL_MAX - left);
             }
@@ -143,19 +143,19 @@ final class LeaseStory {
         final String verb = words[2];
         switch (verb) {
             case "sweep":
-                law.sweep(now, (int) number(pairs(words, 3), "work"));
+                law.sweep(now, (int) number(ScenarioFiles.pairs(place, words, 3), "work"));
                 return reach(verb, "", log.take());
             case "list":
-                return list(now, pairs(words, 3));
+                return list(now, ScenarioFiles.pairs(place, words, 3));
             case "close":
-                law.endSession(number(pairs(words, 3), "session"));
+                law.endSession(number(ScenarioFiles.pairs(place, words, 3), "session"));
                 return reach(verb, "", log.take());
             case "setLimits":
-                return List.of(setLimits(pairs(words, 3)));
+                return List.of(setLimits(ScenarioFiles.pairs(place, words, 3)));
             default:
                 break;
         }
-        final Map<String, String> given = pairs(words, 4);
+        final Map<String, String> given = ScenarioFiles.pairs(place, words, 4);
         if (verb.equals("allow") || verb.equals("forbid")) {
             return change(words[3], verb.equals("allow"), given);
         }
@@ -284,17 +284,6 @@ final class LeaseStory {
             }
         }
         return new UnsafeBuffer(bytes.toByteArray());
-    }
-
-    private Map<String, String> pairs(final String[] words, final int from) {
-        final Map<String, String> pairs = new TreeMap<>();
-        for (int i = from; i < words.length; i++) {
-            final int equals = words[i].indexOf('=');
-            if (equals < 1 || pairs.put(words[i].substring(0, equals), words[i].substring(equals + 1)) != null) {
-                throw new IllegalArgumentException(place + ": no name=value, or twice: " + words[i]);
-            }
-        }
-        return pairs;
     }
 
     private long number(final Map<String, String> given, final String name) {
