@@ -35,6 +35,6 @@ final class Interruption {
             System.exit(EXIT_CODE);
         }
         stop();
-        terminal.say("stopping after the current block; press Ctrl-C again to exit immediately");
+        terminal.printNotice("stopping after the current block; press Ctrl-C again to exit immediately");
     }
 }

@@ -77,14 +77,14 @@ final class Sheet implements Results {
         if (reader.interruption.isStopped()) {
             rows.addAll(broken.rows(Outcome.SKIPPED, "stopped before it began"));
         } else {
-            try (Progress progress = Progress.begin(reader.terminal, "measuring " + name)) {
+            try (Progress progress = Progress.start(reader.terminal, "measuring " + name)) {
                 rows.addAll(rig.measure(new Run(
                         directory,
                         effort,
                         idling,
                         this,
                         reader.interruption::isStopped,
-                        what -> progress.now("measuring " + name + ": " + what))));
+                        what -> progress.update("measuring " + name + ": " + what))));
             } catch (final WrongAnswerException wrong) {
                 rows.addAll(broken.rows(Outcome.FAILED, wrong.getMessage()));
             } catch (final Exception failure) {
@@ -116,7 +116,7 @@ final class Sheet implements Results {
         } else {
             Table.text(rows).forEach(reader.terminal::print);
         }
-        folder.ifPresent(kept -> reader.terminal.say("results saved in " + kept.folder()));
+        folder.ifPresent(kept -> reader.terminal.printNotice("results saved in " + kept.folder()));
         if (rows.stream().anyMatch(row -> row.outcome() == Outcome.FAILED)) {
             return ExitCode.VIOLATION.code();
         }

@@ -88,8 +88,8 @@ public final class JournalLimits {
 
     private JournalLimits() {}
 
-    private static void check(final boolean holds, final String relation) {
-        if (!holds) {
+    private static void check(final boolean condition, final String relation) {
+        if (!condition) {
             throw new ExceptionInInitializerError("limits contradict each other: " + relation);
         }
     }

@@ -43,10 +43,10 @@ final class CheckpointRebuild {
         return rebuild(true);
     }
 
-    private boolean rebuild(final boolean isWritten) {
+    private boolean rebuild(final boolean shouldWrite) {
         try {
-            final LostCheckpoint lost = LostCheckpoint.find(directory);
-            return lost != null && rebuild(lost, isWritten);
+            final LostCheckpoint damaged = LostCheckpoint.find(directory);
+            return damaged != null && rebuild(damaged, shouldWrite);
         } catch (final JournalCorruptException | JournalForeignException alsoDamaged) {
             LOGGER.warn("cannot rebuild the damaged checkpoint: {}", alsoDamaged.getMessage());
             return false;
@@ -55,37 +55,37 @@ final class CheckpointRebuild {
         }
     }
 
-    private boolean rebuild(final LostCheckpoint lost, final boolean isWritten) throws IOException {
+    private boolean rebuild(final LostCheckpoint damaged, final boolean shouldWrite) throws IOException {
         try (TrimmedHistory history = TrimmedHistory.open(directory);
-                QueueRecordSource records = new QueueRecordSource(directory, lost.journalId(), false);
-                FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+                QueueRecordSource records = new QueueRecordSource(directory, damaged.journalId(), false);
+                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final Checkpoint checkpoint = CheckpointOrder.anew(
-                    history, records, lost.journalId(), lost.syncedPosition(), lost.entryOffset(), ledger);
+                    history, records, damaged.journalId(), damaged.syncedPosition(), damaged.entryOffset(), table);
             final long generationLast = directory.generationLast();
             if (generationLast == 0 || generationLast != checkpoint.generation()) {
                 return false;
             }
-            if (isWritten) {
+            if (shouldWrite) {
                 LOGGER.warn(
                         "rebuilding a damaged checkpoint from the whole journal: file={} position={} aside={}",
-                        lost.file(),
+                        damaged.file(),
                         checkpoint.position(),
                         directory.aside());
-                keepAside(lost.file());
-                lost.replacement().put(lost.number(), checkpoint, ledger);
+                saveCopy(damaged.file());
+                damaged.replacement().put(damaged.number(), checkpoint, table);
             }
             return true;
         }
     }
 
-    private void keepAside(final Path file) throws IOException {
+    private void saveCopy(final Path file) throws IOException {
         Files.createDirectories(directory.aside());
-        final Path kept = directory.aside().resolve(file.getFileName());
-        Files.deleteIfExists(kept);
+        final Path copy = directory.aside().resolve(file.getFileName());
+        Files.deleteIfExists(copy);
         try {
-            Files.createLink(kept, file);
+            Files.createLink(copy, file);
         } catch (final FileSystemException | UnsupportedOperationException noLinks) {
-            Files.copy(file, kept);
+            Files.copy(file, copy);
         }
     }
 }

@@ -111,8 +111,8 @@ public final class Journal implements AutoCloseable {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot create the journal directory: directory=" + directory.root(), e);
         }
-        final WriterLock lock = WriterLock.take(directory);
-        try (FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+        final WriterLock lock = WriterLock.acquire(directory);
+        try (FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             if (!isRestoring) {
                 JournalRole.requireSingle(directory.root());
             }
@@ -126,13 +126,13 @@ public final class Journal implements AutoCloseable {
                 throw new FloorMissingException(
                         directory.root(), "this journal is a copy, and the original may have newer fences");
             }
-            final JournalStart start = JournalStart.recover(directory, ledger, handler);
+            final JournalStart start = JournalStart.recover(directory, table, handler);
             if (!isNew && (floor.token() > start.plan().floor() || floor.token() > 0 && !origin.isOriginal())) {
                 // The operator declares that fences were lost. On a copy, an interrupted start may already have stored
                 // the floor.
-                origin.onBackup();
+                origin.onRestored();
             }
-            return startGeneration(new Starting(directory, config, lock, origin, start.raisedTo(floor)), ledger);
+            return startGeneration(new Starting(directory, config, lock, origin, start.withFloor(floor)), table);
         } catch (final Throwable e) {
             CloseHelper.quietClose(lock);
             throw e;
@@ -156,33 +156,33 @@ public final class Journal implements AutoCloseable {
     public static Journal resume(final JournalConfig config, final RecoveryHandler handler) {
         final JournalDirectory directory = new JournalDirectory(config.directory());
         FileSystemKind.below(directory.root()).check(directory.root());
-        final WriterLock lock = WriterLock.take(directory);
-        Starting starting = null;
-        try (FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
-            final JournalStart start = JournalStart.recover(directory, ledger, handler);
+        final WriterLock lock = WriterLock.acquire(directory);
+        Starting steps = null;
+        try (FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
+            final JournalStart start = JournalStart.recover(directory, table, handler);
             start.removeTail(directory);
-            starting = new Starting(directory, config, lock, WriterOrigin.of(directory), start);
-            starting.firstSegment = SegmentLocator.segment(start.plan().end().locator()) + 1;
-            StartOrder.resume(start.plan(), ledger, starting);
-            lock.started();
-            return starting.journal;
+            steps = new Starting(directory, config, lock, WriterOrigin.of(directory), start);
+            steps.firstSegment = SegmentLocator.segment(start.plan().end().locator()) + 1;
+            StartOrder.resume(start.plan(), table, steps);
+            lock.releaseStartupLock();
+            return steps.journal;
         } catch (final Throwable e) {
-            if (starting != null) {
-                CloseHelper.quietCloseAll(starting.segments, starting.fenceLog);
+            if (steps != null) {
+                CloseHelper.quietCloseAll(steps.segments, steps.fenceLog);
             }
             CloseHelper.quietClose(lock);
             throw e;
         }
     }
 
-    private static Journal startGeneration(final Starting starting, final FenceLedger ledger) {
+    private static Journal startGeneration(final Starting steps, final FenceLedger table) {
         try {
-            StartOrder.begin(starting.start.plan(), ledger, starting);
-            starting.start.keepAside(starting.directory, starting.config.freeFloorBytes());
-            starting.lock.started();
-            return starting.journal;
+            StartOrder.begin(steps.start.plan(), table, steps);
+            steps.start.saveTails(steps.directory, steps.config.freeFloorBytes());
+            steps.lock.releaseStartupLock();
+            return steps.journal;
         } catch (final Throwable e) {
-            CloseHelper.quietCloseAll(starting.segments, starting.fenceLog);
+            CloseHelper.quietCloseAll(steps.segments, steps.fenceLog);
             throw e;
         }
     }
@@ -215,14 +215,14 @@ public final class Journal implements AutoCloseable {
         @Override
         public void syncRecovered(final long generation) {
             final Checkpoint end = start.plan().end();
-            JournalStart.syncRead(directory, start.journalId(), end, end.syncedPosition());
+            JournalStart.syncRecovered(directory, start.journalId(), end, end.syncedPosition());
             // On a full disk, the remaining steps have only the space that this releases.
             start.trim(directory);
         }
 
         @Override
-        public void replaceFenceLog(final Checkpoint checkpoint, final FenceLedger ledger) {
-            fenceLog = FenceLog.begin(directory, start.journalId(), checkpoint, ledger, config.fenceLogReserveLength());
+        public void replaceFenceLog(final Checkpoint checkpoint, final FenceLedger table) {
+            fenceLog = FenceLog.begin(directory, start.journalId(), checkpoint, table, config.fenceLogReserveLength());
             // A copy is marked original only once the floor is on disk, so that an interrupted start requires it again.
             origin.renew();
         }
@@ -413,8 +413,8 @@ public final class Journal implements AutoCloseable {
      * @throws IllegalStateException if the lock file was removed or replaced; the process must stop
      */
     public int tend(final long nowNs) {
-        lock.tend(nowNs);
-        return segments.tend(nowNs) + fenceLog.keepReserve(nowNs) + origin.tend(nowNs, position());
+        lock.checkPeriodically(nowNs);
+        return segments.tend(nowNs) + fenceLog.keepReserve(nowNs) + origin.renewPeriodically(nowNs, position());
     }
 
     /**

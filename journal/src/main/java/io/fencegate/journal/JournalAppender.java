@@ -37,7 +37,7 @@ public final class JournalAppender {
     private int crc;
     private long locator;
     private long prefetchedPosition;
-    private boolean broken;
+    private boolean isFailed;
 
     JournalAppender(
             final Segments segments,
@@ -71,7 +71,7 @@ public final class JournalAppender {
     }
 
     void appendGenerationStarted(final long journalId, final long floor) {
-        append(next().encodeGenerationStarted(generation, journalId, floor), true);
+        append(nextEncoder().encodeGenerationStarted(generation, journalId, floor), true);
     }
 
     /**
@@ -98,11 +98,11 @@ public final class JournalAppender {
         final int recordLength = JournalLimits.ACCEPTED_FIXED_LENGTH + length;
         if (isCopyOnWrite) {
             // Encoding in place makes stores that span two pages.
-            next().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
+            nextEncoder().encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
             return append(recordLength, false);
         }
         final Segment segment = claim(recordLength, false);
-        next().wrap(segment.mapped(), segment.recordOffset())
+        nextEncoder().wrap(segment.mapped(), segment.recordOffset())
                 .encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
         return commit(segment, recordLength);
     }
@@ -139,7 +139,7 @@ public final class JournalAppender {
      * @return the record's position
      */
     public long appendFenceRaised(final RaisedFence fence) {
-        return append(next().encodeFenceRaised(fence), true);
+        return append(nextEncoder().encodeFenceRaised(fence), true);
     }
 
     /**
@@ -150,7 +150,7 @@ public final class JournalAppender {
      * @return the record's position
      */
     public long appendFenceReclaimed(final int handle, final long token) {
-        return append(next().encodeFenceReclaimed(handle, token), true);
+        return append(nextEncoder().encodeFenceReclaimed(handle, token), true);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class JournalAppender {
      * @return the record's position
      */
     public long appendRefused(final Refusal refusal) {
-        return append(next().encodeRefused(refusal), false);
+        return append(nextEncoder().encodeRefused(refusal), false);
     }
 
     /**
@@ -181,7 +181,7 @@ public final class JournalAppender {
     }
 
     /** Returns the encoder, set up for the next position. */
-    private RecordEncoder next() {
+    private RecordEncoder nextEncoder() {
         return encoder.wrap(buffer, 0).head(position + 1, segments.syncedPosition(), timestampNs, crc);
     }
 
@@ -193,11 +193,11 @@ public final class JournalAppender {
     }
 
     private Segment claim(final int length, final boolean isFence) {
-        if (broken) {
+        if (isFailed) {
             throw new IllegalStateException("journal is unusable after a failed append; restart the gateway");
         }
         final Segment segment = segments.take(length, isFence, position);
-        broken = true;
+        isFailed = true;
         return segment;
     }
 
@@ -207,7 +207,7 @@ public final class JournalAppender {
         crc = RecordAdapter.checksum(mapped, offset, length, segment.salt());
         mapped.putInt(offset + MessageHeaderEncoder.crcEncodingOffset(), crc, ByteOrder.LITTLE_ENDIAN);
         locator = segment.commit(length);
-        broken = false;
+        isFailed = false;
         position++;
         segments.appended(position);
         return position;

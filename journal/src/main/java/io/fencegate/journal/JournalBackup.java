@@ -30,7 +30,7 @@ import org.agrona.collections.MutableBoolean;
  * gets its name only after it has been verified and synced, and earlier backups are never changed.
  */
 public final class JournalBackup {
-    private static final int ATTEMPTS = 5;
+    private static final int ATTEMPTS_MAX = 5;
     private static final int MIB_SHIFT = 20;
     private static final Pattern CONTENT =
             Pattern.compile("(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4");
@@ -169,7 +169,7 @@ public final class JournalBackup {
                 throw new UnusableDirectoryException("another backup is being written to the target", backups.root());
             }
             try {
-                return attempts(findPrevious());
+                return runWithRetries(findPrevious());
             } finally {
                 IoUtil.delete(backups.incomplete().toFile(), true);
             }
@@ -192,7 +192,7 @@ public final class JournalBackup {
     /**
      * The newest backup is restored by default, so its position must not decrease, as it could after a trial restore.
      */
-    private void requireNotBehind(final long newPosition) {
+    private void requireNotOlder(final long newPosition) {
         if (newPosition < previousPosition) {
             throw new UnusableDirectoryException(
                     "the journal ends at position " + newPosition + ", before the newest backup at " + previousPosition
@@ -201,14 +201,14 @@ public final class JournalBackup {
         }
     }
 
-    private Result attempts(final Optional<Path> previous) throws IOException {
+    private Result runWithRetries(final Optional<Path> previous) throws IOException {
         Optional<Path> reused = previous;
         for (int attempt = 1; ; attempt++) {
             try {
                 return attempt(reused);
-            } catch (final NoSuchFileException | JournalTrimmedException | JournalCorruptException spoiled) {
-                if (attempt == ATTEMPTS) {
-                    throw spoiled;
+            } catch (final NoSuchFileException | JournalTrimmedException | JournalCorruptException failure) {
+                if (attempt == ATTEMPTS_MAX) {
+                    throw failure;
                 }
                 // After a repair or a restore, a segment may differ from the one of the same name in the previous
                 // backup.
@@ -233,14 +233,14 @@ public final class JournalBackup {
             files.add(partition.get());
         }
         final Manifest manifest = new Manifest(journalId, end.position(), files.files());
-        requireNotBehind(manifest.position());
+        requireNotOlder(manifest.position());
         progress.accept("verifying the backup: position=" + manifest.position());
         verify(journal, manifest.position(), source);
         manifest.write(staging);
         FileCopy.syncDirectories(staging);
-        final Path whole = Files.move(staging, backups.next(), StandardCopyOption.ATOMIC_MOVE);
+        final Path completed = Files.move(staging, backups.next(), StandardCopyOption.ATOMIC_MOVE);
         JournalDirectory.sync(backups.root());
-        return new Result(whole, manifest.position(), copier.bytesRead());
+        return new Result(completed, manifest.position(), copier.bytesRead());
     }
 
     /** Verifies a copy. Damage is reported with the file's path in {@code original}. */

@@ -77,9 +77,9 @@ public final class JournalCheckpoint {
 
     private static Checkpoint advance(final JournalDirectory directory, final FenceLogFiles fenceLog) {
         try (QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
-                FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             return CheckpointOrder.advance(
-                    fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), ledger, fenceLog.replacement());
+                    fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), table, fenceLog.replacement());
         }
     }
 

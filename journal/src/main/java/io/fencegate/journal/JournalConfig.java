@@ -95,12 +95,12 @@ public record JournalConfig(
     /**
      * Returns a copy with a different {@link #isSynced()}.
      *
-     * @param all whether to expect continuous syncs
+     * @param isSynced whether to expect continuous syncs
      * @return the modified copy
      */
-    public JournalConfig withSyncs(final boolean all) {
+    public JournalConfig withSyncs(final boolean isSynced) {
         return new JournalConfig(
-                directory, segmentLength, freeFloorBytes, fenceLogReserveLength, all, retainedBytes, retainedNs);
+                directory, segmentLength, freeFloorBytes, fenceLogReserveLength, isSynced, retainedBytes, retainedNs);
     }
 
     /**

@@ -13,11 +13,11 @@ import org.agrona.DirectBuffer;
  * <p>Not thread-safe. Does not allocate per record.
  */
 final class JournalDigest {
-    private static final int PIECE_LENGTH = 1 << 16;
+    private static final int CHUNK_LENGTH = 1 << 16;
 
     private final MessageDigest sha256;
-    private final byte[] piece = new byte[PIECE_LENGTH];
-    private int pieceLength;
+    private final byte[] chunk = new byte[CHUNK_LENGTH];
+    private int chunkLength;
     private long positionFirst;
     private long positionLast;
 
@@ -40,19 +40,19 @@ final class JournalDigest {
         positionLast = position;
         int offset = 0;
         while (offset < bytes.capacity()) {
-            if (pieceLength == PIECE_LENGTH) {
+            if (chunkLength == CHUNK_LENGTH) {
                 update();
             }
-            final int length = Math.min(bytes.capacity() - offset, PIECE_LENGTH - pieceLength);
-            bytes.getBytes(offset, piece, pieceLength, length);
-            pieceLength += length;
+            final int length = Math.min(bytes.capacity() - offset, CHUNK_LENGTH - chunkLength);
+            bytes.getBytes(offset, chunk, chunkLength, length);
+            chunkLength += length;
             offset += length;
         }
     }
 
     private void update() {
-        sha256.update(piece, 0, pieceLength);
-        pieceLength = 0;
+        sha256.update(chunk, 0, chunkLength);
+        chunkLength = 0;
     }
 
     /** Returns the hash. No record may be added afterwards. */

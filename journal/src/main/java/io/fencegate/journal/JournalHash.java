@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param sha256 the hash of the encoded records, as 64 hexadecimal digits
  */
 public record JournalHash(long positionFirst, long positionLast, String sha256) {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,18})-(\\d{1,18}):(\\p{XDigit}{64})");
+    private static final Pattern FORMAT = Pattern.compile("(\\d{1,18})-(\\d{1,18}):(\\p{XDigit}{64})");
     private static final int POLL_LIMIT = 1024;
 
     /**
@@ -29,11 +29,11 @@ public record JournalHash(long positionFirst, long positionLast, String sha256) 
      * @throws IllegalArgumentException if the text is malformed or FIRST is greater than LAST
      */
     public static JournalHash parse(final String text) {
-        final Matcher parts = FORM.matcher(text);
-        final boolean hasForm = parts.matches();
-        final long first = hasForm ? Long.parseLong(parts.group(1)) : 0;
-        final long last = hasForm ? Long.parseLong(parts.group(2)) : 0;
-        if (!hasForm || first > last) {
+        final Matcher parts = FORMAT.matcher(text);
+        final boolean isWellFormed = parts.matches();
+        final long first = isWellFormed ? Long.parseLong(parts.group(1)) : 0;
+        final long last = isWellFormed ? Long.parseLong(parts.group(2)) : 0;
+        if (!isWellFormed || first > last) {
             throw new IllegalArgumentException(
                     "a hash must be FIRST-LAST:HEX, with FIRST at most LAST and 64 hexadecimal digits: hash=" + text);
         }

@@ -43,7 +43,7 @@ public final class JournalImport {
 
     /** The durable steps, in order. */
     enum Step {
-        BEGUN,
+        STARTED,
         COPIED,
         VERIFIED,
         STAGED,
@@ -95,10 +95,10 @@ public final class JournalImport {
             throw new JournalForeignException(source.toString(), "there is no journal");
         }
         JournalRole.requireNoBackup(source);
-        WriterLock lock = WriterLock.take(from);
+        WriterLock lock = WriterLock.acquire(from);
         try {
             StoredPartition.requireSame(source, target);
-            final JournalReport report = JournalRole.of(source).equals(JournalRole.RETIRED) ? resume() : begin(floor);
+            final JournalReport report = JournalRole.of(source).equals(JournalRole.RETIRED) ? resume() : start(floor);
             StoredPartition.copy(source, target);
             if (Files.exists(staging)) {
                 Files.move(staging, target, StandardCopyOption.ATOMIC_MOVE);
@@ -124,7 +124,7 @@ public final class JournalImport {
         return verify(copy);
     }
 
-    private JournalReport begin(final Floor floor) throws IOException {
+    private JournalReport start(final Floor floor) throws IOException {
         requireFloor(floor);
         if (Files.exists(target)) {
             throw new JournalForeignException(target.toString(), "the member already has a journal");
@@ -164,7 +164,7 @@ public final class JournalImport {
         final String id = UUID.randomUUID().toString();
         new JournalDirectory(staging).make();
         writeId(source, id);
-        onStep.accept(Step.BEGUN);
+        onStep.accept(Step.STARTED);
         copyContent();
         onStep.accept(Step.COPIED);
         final JournalReport report;
@@ -206,7 +206,7 @@ public final class JournalImport {
         for (final Path path : paths) {
             final Path copy = staging.resolve(source.relativize(path));
             if (path.endsWith(JournalDirectory.QUEUE_FILE)) {
-                copyHead(path, segments.of(path), copy);
+                copyPrefix(path, segments.of(path), copy);
             } else {
                 Files.copy(path, copy);
             }
@@ -217,7 +217,7 @@ public final class JournalImport {
         force(staging);
     }
 
-    private static void copyHead(final Path file, final long length, final Path copy) throws IOException {
+    private static void copyPrefix(final Path file, final long length, final Path copy) throws IOException {
         try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ);
                 FileChannel out = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             while (out.position() < length) {
@@ -237,9 +237,9 @@ public final class JournalImport {
     }
 
     private boolean hasIdOfSource(final Path copy) throws IOException {
-        final Path ours = source.resolve(ID_FILE);
-        final Path theirs = copy.resolve(ID_FILE);
-        return Files.exists(ours) && Files.exists(theirs) && Files.mismatch(ours, theirs) < 0;
+        final Path sourceId = source.resolve(ID_FILE);
+        final Path copyId = copy.resolve(ID_FILE);
+        return Files.exists(sourceId) && Files.exists(copyId) && Files.mismatch(sourceId, copyId) < 0;
     }
 
     private static boolean isStaged(final Path copy) {

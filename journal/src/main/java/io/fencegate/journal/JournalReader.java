@@ -41,11 +41,11 @@ public final class JournalReader implements AutoCloseable {
     private final long generationLast;
     private final RecordView record = new RecordView();
     private final ResourceNames names = new ResourceNames();
-    private long judgedPosition = -1;
+    private long validatedPosition = -1;
     private boolean hasNames;
     private boolean isNameless;
     private boolean isAtEnd;
-    private Cut torn;
+    private Cut tornTail;
 
     private JournalReader(
             final ReadStart start,
@@ -125,30 +125,30 @@ public final class JournalReader implements AutoCloseable {
      * Loads the names that apply at the first record. If handles were reclaimed, stored names are valid only at their
      * own position, so reading starts from an earlier checkpoint.
      */
-    private void learnNames() {
-        if (start.isBegin()) {
-            learnResources(start.history());
+    private void loadNames() {
+        if (start.isHistoryStart()) {
+            loadCheckpointNames(start.history());
             return;
         }
-        final boolean hasReclaims = learnResources(fenceLog);
+        final boolean hasReclaims = loadCheckpointNames(fenceLog);
         if (fenceLog.checkpoint().position() > start.start().position()) {
             if (hasReclaims) {
-                filter.unlearn();
-                learnResources(start.history());
-                goBackTo(start.history().checkpoint());
+                filter.clearHandle();
+                loadCheckpointNames(start.history());
+                restartFrom(start.history().checkpoint());
             }
-        } else if (hasReclaims || isReplicated() || learnLoggedUpToReclaim()) {
-            goBackTo(fenceLog.checkpoint());
+        } else if (hasReclaims || isReplicated() || loadFenceLogNames()) {
+            restartFrom(fenceLog.checkpoint());
         }
     }
 
     /** Loads the names in a checkpoint. Returns whether any handle has been reclaimed. */
-    private boolean learnResources(final EntrySource stored) {
+    private boolean loadCheckpointNames(final EntrySource stored) {
         final FenceState resource = new FenceState();
         boolean hasReclaims = false;
         int intact = 0;
         while (stored.nextResource(resource)) {
-            learnName(resource.handle(), resource.name());
+            putName(resource.handle(), resource.name());
             hasReclaims |= resource.reclaimedToken() > 0;
             intact++;
         }
@@ -163,13 +163,13 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Loads the names in the fence log, up to its first reclaim. Returns whether there is a reclaim. */
-    private boolean learnLoggedUpToReclaim() {
+    private boolean loadFenceLogNames() {
         final EntryView entry = new EntryView();
         while (fenceLog.next(entry)) {
             if (entry.kind() != EntryView.Kind.FENCE) {
                 return entry.kind() == EntryView.Kind.RECLAIM;
             }
-            learnName(entry.handle(), entry.name());
+            putName(entry.handle(), entry.name());
         }
         return false;
     }
@@ -179,15 +179,15 @@ public final class JournalReader implements AutoCloseable {
         return !JournalRole.of(directory().root()).equals(JournalRole.SINGLE);
     }
 
-    private void goBackTo(final Checkpoint earlier) {
+    private void restartFrom(final Checkpoint earlier) {
         chain = new RecordChain(source, fenceLog.journalId(), earlier, fenceLog.syncedPosition());
     }
 
-    private void learnName(final int handle, final DirectBuffer name) {
+    private void putName(final int handle, final DirectBuffer name) {
         if (!isNameless) {
             names.put(handle, name);
         }
-        filter.learn(handle, name);
+        filter.resolveHandle(handle, name);
     }
 
     /**
@@ -204,14 +204,14 @@ public final class JournalReader implements AutoCloseable {
     public int poll(final RecordHandler handler, final int limit) {
         if (!hasNames) {
             hasNames = true;
-            learnNames();
+            loadNames();
         }
         int count = 0;
         while (count < limit && !isDone()) {
             if (!readNext()) {
                 isAtEnd = true;
                 if (count == 0 && (chain.cut() != null || chain.position() < chain.syncedPosition())) {
-                    judgeEnd();
+                    validateEnd();
                 }
                 if (count == 0 && !isCopy) {
                     checkNotRewritten();
@@ -226,7 +226,7 @@ public final class JournalReader implements AutoCloseable {
             }
             if (record.kind() == RecordView.Kind.FENCE_RAISED) {
                 // Also for records before the mark, because later records carry only the handle.
-                learnName(record.handle(), record.bytes());
+                putName(record.handle(), record.bytes());
             }
             if (record.position() > mark.position() && filter.matches(record)) {
                 handler.onRecord(record);
@@ -260,7 +260,7 @@ public final class JournalReader implements AutoCloseable {
         try {
             return chain.poll(record) || source.isFollowed() && chain.poll(record);
         } catch (final JournalCorruptException | UncheckedIOException e) {
-            start.checkKept(chain.position());
+            start.checkRetained(chain.position());
             throw e;
         }
     }
@@ -268,13 +268,13 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Returns the name of a record's resource. Allocates a string.
      *
-     * @param told a record delivered by this reader
+     * @param delivered a record delivered by this reader
      * @return the name, or an empty string if the record has no resource
      */
-    public String resource(final RecordView told) {
-        return told.handle() == RecordView.NO_HANDLE && told.kind() == RecordView.Kind.REQUEST_REFUSED
-                ? told.bytes().getStringWithoutLengthUtf8(0, told.bytes().capacity())
-                : names.get(told.handle());
+    public String resource(final RecordView delivered) {
+        return delivered.handle() == RecordView.NO_HANDLE && delivered.kind() == RecordView.Kind.REQUEST_REFUSED
+                ? delivered.bytes().getStringWithoutLengthUtf8(0, delivered.bytes().capacity())
+                : names.get(delivered.handle());
     }
 
     /**
@@ -285,7 +285,7 @@ public final class JournalReader implements AutoCloseable {
      */
     public void checkKept() {
         if (Files.notExists(Path.of(source.file()))) {
-            start.checkKept(position());
+            start.checkRetained(position());
         }
     }
 
@@ -294,29 +294,29 @@ public final class JournalReader implements AutoCloseable {
         return chain.position() >= filter.positionTo();
     }
 
-    private void judgeEnd() {
-        if (chain.position() == judgedPosition) {
+    private void validateEnd() {
+        if (chain.position() == validatedPosition) {
             return;
         }
-        torn = null;
+        tornTail = null;
         // If retention has removed the next record, fail now and skip the scan of the remaining files.
-        start.checkKept(chain.position());
+        start.checkRetained(chain.position());
         try {
             chain.judgeEnd();
             if (chain.cut() != null) {
-                start.checkKept(chain.position());
+                start.checkRetained(chain.position());
             }
         } catch (final UncheckedIOException e) {
-            start.checkKept(chain.position());
+            start.checkRetained(chain.position());
             throw e;
         } catch (final JournalCorruptException e) {
-            start.checkKept(chain.position());
+            start.checkRetained(chain.position());
             if (!isCopy) {
                 throw e;
             }
-            torn = new Cut(chain.generation(), e.file(), e.position(), e.reason(), 0);
+            tornTail = new Cut(chain.generation(), e.file(), e.position(), e.reason(), 0);
         }
-        judgedPosition = chain.position();
+        validatedPosition = chain.position();
     }
 
     /**
@@ -331,9 +331,9 @@ public final class JournalReader implements AutoCloseable {
         if (!isAtEnd) {
             return null;
         }
-        judgedPosition = -1;
-        judgeEnd();
-        return torn == null ? chain.cut() : torn;
+        validatedPosition = -1;
+        validateEnd();
+        return tornTail == null ? chain.cut() : tornTail;
     }
 
     /** {@return a mark after the last record read, to pass to {@link Replay#after}} */
@@ -379,10 +379,10 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Turns off name resolution and closes the files that hold names, because a follower may run for months. */
-    void learnNoNames() {
+    void disableNames() {
         isNameless = true;
         if (filter.needsNames()) {
-            learnNames();
+            loadNames();
         }
         hasNames = true;
         CloseHelper.closeAll(fenceLog, start);

@@ -70,7 +70,7 @@ public final class JournalRepair {
         while (true) {
             WriterLock.checkNotStarting(directory);
             final Read before = read();
-            final Finding finding = lookOnce();
+            final Finding finding = checkOnce();
             WriterLock.checkNotStarting(directory);
             // Retry if the files changed: a gateway may have started and truncated an unsynced tail, or removed old
             // history.
@@ -89,14 +89,14 @@ public final class JournalRepair {
         }
     }
 
-    private Finding lookOnce() {
-        final Cut cut;
+    private Finding checkOnce() {
+        final Cut damagedTail;
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), true);
-                FenceLedger ledger = newLedger()) {
+                FenceLedger table = newTable()) {
             final RecoveryPlan plan =
-                    JournalRecovery.recover(fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), ledger);
-            cut = plan.cut();
+                    JournalRecovery.recover(fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), table);
+            damagedTail = plan.cut();
         } catch (final JournalCorruptException damage) {
             return findingOf(damage);
         } catch (final JournalForeignException foreign) {
@@ -106,15 +106,15 @@ public final class JournalRepair {
             }
             throw foreign;
         }
-        return cut == null
+        return damagedTail == null
                 ? new Finding(null, false, null)
                 : new Finding(
-                        new JournalCorruptException(cut.file(), cut.position(), cut.reason()),
+                        new JournalCorruptException(damagedTail.file(), damagedTail.position(), damagedTail.reason()),
                         true,
-                        lossOfStart(cut.position()));
+                        lossOfRecovery(damagedTail.position()));
     }
 
-    private JournalLoss lossOfStart(final long position) {
+    private JournalLoss lossOfRecovery(final long position) {
         try {
             return lossFrom(position);
         } catch (final IllegalArgumentException lowest) {
@@ -139,10 +139,10 @@ public final class JournalRepair {
     private JournalLoss lossFrom(final long position) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
-                FenceLedger kept = newLedger()) {
-            final JournalLoss.Count count = new JournalLoss.Count(position, fenceLog.syncedPosition(), kept);
-            read(position, fenceLog, records, kept, count);
-            return lossOf(records, count);
+                FenceLedger kept = newTable()) {
+            final JournalLoss.Count accumulator = new JournalLoss.Count(position, fenceLog.syncedPosition(), kept);
+            read(position, fenceLog, records, kept, accumulator);
+            return lossOf(records, accumulator);
         }
     }
 
@@ -151,18 +151,18 @@ public final class JournalRepair {
             final FenceLogFiles fenceLog,
             final QueueRecordSource records,
             final FenceLedger kept,
-            final JournalLoss.Count count) {
+            final JournalLoss.Count accumulator) {
         try (TrimmedHistory history = TrimmedHistory.open(directory);
-                FenceLedger logged = newLedger()) {
+                FenceLedger logged = newTable()) {
             final Checkpoint checkpoint = new TailCut(position, fenceLog, history, directory.generationLast())
                     .read(records, fenceLog.journalId(), kept, logged);
-            countEmptied(kept, logged, count);
+            countEmptied(kept, logged, accumulator);
             return checkpoint;
         }
     }
 
     /** Finds the resources that truncation leaves without a record: retention keeps only each resource's last one. */
-    private void countEmptied(final FenceLedger kept, final FenceLedger logged, final JournalLoss.Count count) {
+    private void countEmptied(final FenceLedger kept, final FenceLedger logged, final JournalLoss.Count accumulator) {
         final FenceState last = new FenceState();
         final FenceState before = new FenceState();
         final Map<Long, Boolean> segments = new HashMap<>();
@@ -172,7 +172,7 @@ public final class JournalRepair {
             if (before.hasRecord()
                     && before.lastPosition() < last.lastPosition()
                     && !segments.computeIfAbsent(JournalRetention.segmentOf(before), segment -> isStored(before))) {
-                count.addEmptied(last);
+                accumulator.addEmptied(last);
             }
         }
     }
@@ -182,14 +182,14 @@ public final class JournalRepair {
         return Files.exists(directory.segmentFile(resource.lastGeneration(), segment));
     }
 
-    private JournalLoss lossOf(final QueueRecordSource records, final JournalLoss.Count count) {
+    private JournalLoss lossOf(final QueueRecordSource records, final JournalLoss.Count accumulator) {
         final long first = records.generation();
         for (final long generation : directory.generations()) {
             if (generation >= first) {
-                records.salvage(generation, count::add);
+                records.salvage(generation, accumulator::add);
             }
         }
-        return count.loss();
+        return accumulator.loss();
     }
 
     /**
@@ -205,21 +205,21 @@ public final class JournalRepair {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public JournalLoss cutAt(final long position) {
-        final WriterLock lock = WriterLock.take(directory);
+        final WriterLock lock = WriterLock.acquire(directory);
         try {
-            return cutLocked(position);
+            return truncateLocked(position);
         } finally {
             lock.close();
         }
     }
 
-    private JournalLoss cutLocked(final long position) {
+    private JournalLoss truncateLocked(final long position) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
-                FenceLedger ledger = newLedger()) {
-            final JournalLoss.Count count = new JournalLoss.Count(position, fenceLog.syncedPosition(), ledger);
-            final Checkpoint checkpoint = read(position, fenceLog, records, ledger, count);
-            final JournalLoss loss = lossOf(records, count);
+                FenceLedger table = newTable()) {
+            final JournalLoss.Count accumulator = new JournalLoss.Count(position, fenceLog.syncedPosition(), table);
+            final Checkpoint checkpoint = read(position, fenceLog, records, table, accumulator);
+            final JournalLoss loss = lossOf(records, accumulator);
             for (final long generation : directory.generations()) {
                 if (generation >= checkpoint.generation()) {
                     for (final SegmentTail tail : records.tails(generation, position)) {
@@ -227,12 +227,12 @@ public final class JournalRepair {
                     }
                 }
             }
-            JournalStart.syncRead(directory, fenceLog.journalId(), checkpoint, fenceLog.syncedPosition());
+            JournalStart.syncRecovered(directory, fenceLog.journalId(), checkpoint, fenceLog.syncedPosition());
             FenceLog.begin(
                             directory,
                             fenceLog.journalId(),
                             checkpoint,
-                            ledger,
+                            table,
                             JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT)
                     .close();
             records.cutBehindLastRead(checkpoint.generationLast());
@@ -242,7 +242,7 @@ public final class JournalRepair {
         }
     }
 
-    private static FenceLedger newLedger() {
+    private static FenceLedger newTable() {
         return new FenceLedger(new SecureRandom().nextLong());
     }
 }

@@ -23,7 +23,7 @@ import org.agrona.IoUtil;
  */
 public final class JournalRestore {
     private static final int MIB_SHIFT = 20;
-    private static final List<String> NO_CONTENT =
+    private static final List<String> IGNORED_ENTRIES =
             List.of("writer.lock", "writer.role", "writer.role.new", "lost+found");
 
     private final Path backup;
@@ -39,27 +39,27 @@ public final class JournalRestore {
     /**
      * Checks that a backup has all its files, and that the target is empty. Changes nothing.
      *
-     * @param given one backup, or a directory of backups, of which the newest is chosen
+     * @param source one backup, or a directory of backups, of which the newest is chosen
      * @param target the journal to create
      * @return the restore, ready to run
      * @throws IOException if a directory cannot be read
      * @throws UnusableDirectoryException if there is no backup, or the target is not empty
      * @throws JournalCorruptException if the backup is incomplete
      */
-    public static JournalRestore prepare(final Path given, final JournalConfig target) throws IOException {
-        final Backups backups = new Backups(given);
-        if (!Files.isDirectory(given)) {
-            throw new UnusableDirectoryException("no such directory", given);
+    public static JournalRestore prepare(final Path source, final JournalConfig target) throws IOException {
+        final Backups backups = new Backups(source);
+        if (!Files.isDirectory(source)) {
+            throw new UnusableDirectoryException("no such directory", source);
         }
         final Path backup = backups.isOneBackup()
-                ? given
+                ? source
                 : backups.newest()
                         .orElseThrow(() -> new UnusableDirectoryException(
                                 Files.exists(backups.incomplete())
                                         ? "there is only an interrupted backup"
                                         : "there is no backup; name the target of fencegate backup, or one backup in it"
                                                 + " (for a plain copy of a journal, see docs/recovery.md)",
-                                given));
+                                source));
         final JournalRestore restore = new JournalRestore(backup, Manifest.read(backup), target);
         for (final Map.Entry<String, Manifest.Content> file :
                 restore.manifest.files().entrySet()) {
@@ -69,7 +69,7 @@ public final class JournalRestore {
                         path.toString(), 0, "the backup is incomplete: this file is missing or has another length");
             }
         }
-        restore.requireFreeTarget();
+        restore.requireEmptyTarget();
         return restore;
     }
 
@@ -95,9 +95,9 @@ public final class JournalRestore {
     public void run(final Floor floor, final Consumer<String> progress) throws IOException {
         final JournalDirectory directory = new JournalDirectory(target.directory());
         directory.make();
-        final WriterLock lock = WriterLock.take(directory);
+        final WriterLock lock = WriterLock.acquire(directory);
         try {
-            requireFreeTarget();
+            requireEmptyTarget();
             JournalRole.RESTORING.store(directory.root());
             copyVerified(progress);
         } finally {
@@ -138,7 +138,7 @@ public final class JournalRestore {
         }
     }
 
-    private void requireFreeTarget() throws IOException {
+    private void requireEmptyTarget() throws IOException {
         final Path directory = target.directory();
         BackupGuard.requireOutside(directory);
         if (Files.exists(directory)
@@ -161,7 +161,7 @@ public final class JournalRestore {
     private List<Path> content() throws IOException {
         try (Stream<Path> entries = Files.list(target.directory())) {
             return entries.filter(
-                            entry -> !NO_CONTENT.contains(entry.getFileName().toString()))
+                            entry -> !IGNORED_ENTRIES.contains(entry.getFileName().toString()))
                     .toList();
         }
     }

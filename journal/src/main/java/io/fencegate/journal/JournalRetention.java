@@ -39,14 +39,14 @@ import java.util.concurrent.TimeUnit;
 public final class JournalRetention {
     private static final CheckpointSteps IN_MEMORY = new CheckpointSteps() {
         @Override
-        public void put(final long fenceLog, final Checkpoint checkpoint, final FenceLedger ledger) {}
+        public void put(final long fenceLog, final Checkpoint checkpoint, final FenceLedger table) {}
 
         @Override
         public void removeBelow(final long fenceLog) {}
     };
 
     /** Each step lists all segments. Steps that cover at least this share of them keep the total cost linear. */
-    private static final int STEP_SHARE = 256;
+    private static final int STEP_DIVISOR = 256;
 
     private final SegmentLength lengths = new SegmentLength();
     private final JournalDirectory directory;
@@ -98,9 +98,9 @@ public final class JournalRetention {
 
     /** Identifies a segment on disk. */
     private record Stored(long generation, int segment) {
-        private boolean isBefore(final Checkpoint place) {
-            return generation < place.generation()
-                    || generation == place.generation() && segment < SegmentLocator.segment(place.locator());
+        private boolean isBefore(final Checkpoint point) {
+            return generation < point.generation()
+                    || generation == point.generation() && segment < SegmentLocator.segment(point.locator());
         }
     }
 
@@ -118,8 +118,8 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepFrom(final long position, final long stepBytes) {
-        final List<Stored> stored = stored();
-        return keepFrom(Math.min(position, positionFrom(stored, reached(stored, stored.size(), stepBytes))));
+        final List<Stored> stored = listSegments();
+        return keepFrom(Math.min(position, positionFrom(stored, segmentsInStep(stored, stored.size(), stepBytes))));
     }
 
     /** Removes the segments before a position in one step, without a size limit. */
@@ -156,7 +156,7 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepLast(final long lengthBytes, final long stepBytes) {
-        final List<Stored> stored = stored();
+        final List<Stored> stored = listSegments();
         int first = stored.size();
         for (long kept = 0; first > 0; first--) {
             kept += length(stored.get(first - 1));
@@ -164,7 +164,7 @@ public final class JournalRetention {
                 break;
             }
         }
-        return keepFrom(positionFrom(stored, reached(stored, first, stepBytes)));
+        return keepFrom(positionFrom(stored, segmentsInStep(stored, first, stepBytes)));
     }
 
     /**
@@ -181,9 +181,9 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepSince(final long timestampNs, final long stepBytes) {
-        final List<Stored> stored = stored();
-        final int reached = reached(stored, stored.size(), stepBytes);
-        return keepFrom(positionFrom(stored, Math.min(reached, firstSince(timestampNs, stored, reached))));
+        final List<Stored> stored = listSegments();
+        final int covered = segmentsInStep(stored, stored.size(), stepBytes);
+        return keepFrom(positionFrom(stored, Math.min(covered, firstSince(timestampNs, stored, covered))));
     }
 
     /**
@@ -191,18 +191,18 @@ public final class JournalRetention {
      * that of the next segment's first record. Timestamps that are damaged, in the future or out of order are skipped,
      * because the clock may have stepped.
      */
-    private int firstSince(final long timestampNs, final List<Stored> stored, final int enough) {
+    private int firstSince(final long timestampNs, final List<Stored> stored, final int indexMax) {
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             final SegmentSearch search = new SegmentSearch(directory, fenceLog.journalId(), Checkpoint.NONE);
             int first = 0;
             long highestNs = 0;
-            for (int i = 0; i < stored.size() && highestNs < timestampNs && first < enough; i++) {
-                final long begunNs = search.timestampFirstNs(
+            for (int i = 0; i < stored.size() && highestNs < timestampNs && first < indexMax; i++) {
+                final long startNs = search.timestampFirstNs(
                         stored.get(i).generation(), stored.get(i).segment());
-                if (begunNs >= highestNs && begunNs <= nowNs) {
-                    highestNs = begunNs;
-                    first = begunNs < timestampNs ? i : first;
+                if (startNs >= highestNs && startNs <= nowNs) {
+                    highestNs = startNs;
+                    first = startNs < timestampNs ? i : first;
                 }
             }
             return first;
@@ -210,20 +210,20 @@ public final class JournalRetention {
     }
 
     /** Returns how many of the oldest segments one step covers, at most {@code first}. */
-    private int reached(final List<Stored> stored, final int first, final long stepBytes) {
-        final Checkpoint begin = begin();
-        int reached = 0;
-        int segmentsMin = stepBytes > 0 ? stored.size() / STEP_SHARE : 0;
-        for (long read = 0; reached < first && (read < stepBytes || segmentsMin > 0); reached++) {
-            if (!stored.get(reached).isBefore(begin)) {
-                read += length(stored.get(reached));
+    private int segmentsInStep(final List<Stored> stored, final int first, final long stepBytes) {
+        final Checkpoint start = historyStart();
+        int covered = 0;
+        int segmentsMin = stepBytes > 0 ? stored.size() / STEP_DIVISOR : 0;
+        for (long read = 0; covered < first && (read < stepBytes || segmentsMin > 0); covered++) {
+            if (!stored.get(covered).isBefore(start)) {
+                read += length(stored.get(covered));
                 segmentsMin--;
             }
         }
-        return reached;
+        return covered;
     }
 
-    private Checkpoint begin() {
+    private Checkpoint historyStart() {
         try (TrimmedHistory trimmed = TrimmedHistory.open(directory)) {
             return trimmed.checkpoint();
         }
@@ -241,15 +241,15 @@ public final class JournalRetention {
             return 1;
         }
         final List<Stored> kept = stored.subList(first, stored.size());
-        final List<Stored> younger = kept.stream()
+        final List<Stored> laterGenerations = kept.stream()
                 .filter(other -> other.generation() > kept.get(0).generation())
                 .toList();
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             final SegmentSearch search = new SegmentSearch(directory, fenceLog.journalId(), Checkpoint.NONE);
             long position = positionFirst(search, kept);
-            final long givenAgain = positionFirst(search, younger);
-            if (givenAgain > 0) {
-                position = Math.min(position, givenAgain);
+            final long positionReused = positionFirst(search, laterGenerations);
+            if (positionReused > 0) {
+                position = Math.min(position, positionReused);
             }
             for (int i = first - 1; i >= 0 && position == 0; i--) {
                 position = positionFirst(search, stored.subList(i, i + 1));
@@ -271,18 +271,18 @@ public final class JournalRetention {
     private Removed remove(final long position) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 TrimmedHistory before = TrimmedHistory.open(directory)) {
-            final Checkpoint begin = beginAt(position, fenceLog.journalId(), before, fenceLog.checkpoint());
-            final List<Stored> older = storedBefore(begin);
+            final Checkpoint start = historyStartAt(position, fenceLog.journalId(), before, fenceLog.checkpoint());
+            final List<Stored> older = segmentsBefore(start);
             if (older.isEmpty()) {
                 return new Removed(before.checkpoint().position() + 1, 0, 0);
             }
-            final List<Stored> removed = without(older, lastingSegments(fenceLog));
-            if (begin.position() > before.checkpoint().position()) {
-                write(fenceLog.journalId(), before, begin);
+            final List<Stored> removed = without(older, lastRecordSegments(fenceLog));
+            if (start.position() > before.checkpoint().position()) {
+                write(fenceLog.journalId(), before, start);
             }
             // The checkpoint that decides what to keep may come from another process, and not be synced yet.
             JournalDirectory.sync(directory.root());
-            final Removed summary = summary(begin, removed);
+            final Removed summary = summary(start, removed);
             delete(removed);
             return summary;
         } catch (final IOException e) {
@@ -294,59 +294,59 @@ public final class JournalRetention {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 TrimmedHistory before = TrimmedHistory.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
-                FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final Checkpoint checkpoint = CheckpointOrder.advance(
-                    fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), ledger, IN_MEMORY);
-            final Set<Long> lasting =
-                    checkpoint.equals(fenceLog.checkpoint()) ? lastingSegments(fenceLog) : lastingSegments(ledger);
-            final Checkpoint begin = beginAt(position, fenceLog.journalId(), before, checkpoint);
-            final List<Stored> older = storedBefore(begin);
-            return summary(older.isEmpty() ? before.checkpoint() : begin, without(older, lasting));
+                    fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), table, IN_MEMORY);
+            final Set<Long> pinned =
+                    checkpoint.equals(fenceLog.checkpoint()) ? lastRecordSegments(fenceLog) : lastRecordSegments(table);
+            final Checkpoint start = historyStartAt(position, fenceLog.journalId(), before, checkpoint);
+            final List<Stored> older = segmentsBefore(start);
+            return summary(older.isEmpty() ? before.checkpoint() : start, without(older, pinned));
         }
     }
 
-    private Checkpoint beginAt(
+    private Checkpoint historyStartAt(
             final long position, final long journalId, final TrimmedHistory before, final Checkpoint checkpoint) {
         return new SegmentSearch(directory, journalId, before.checkpoint())
                 .before(Math.min(position, checkpoint.position() + 1));
     }
 
-    private List<Stored> storedBefore(final Checkpoint begin) {
-        return stored().stream().filter(stored -> stored.isBefore(begin)).toList();
+    private List<Stored> segmentsBefore(final Checkpoint start) {
+        return listSegments().stream().filter(stored -> stored.isBefore(start)).toList();
     }
 
-    private static List<Stored> without(final List<Stored> older, final Set<Long> lasting) {
+    private static List<Stored> without(final List<Stored> older, final Set<Long> pinned) {
         return older.stream()
-                .filter(stored -> !lasting.contains(SegmentLocator.key(stored.generation(), stored.segment())))
+                .filter(stored -> !pinned.contains(SegmentLocator.key(stored.generation(), stored.segment())))
                 .toList();
     }
 
-    private Removed summary(final Checkpoint begin, final List<Stored> removed) {
+    private Removed summary(final Checkpoint start, final List<Stored> removed) {
         return new Removed(
-                begin.position() + 1,
+                start.position() + 1,
                 removed.size(),
                 removed.stream().mapToLong(this::length).sum());
     }
 
-    private static Set<Long> lastingSegments(final FenceLedger ledger) {
+    private static Set<Long> lastRecordSegments(final FenceLedger table) {
         final Set<Long> segments = new HashSet<>();
         final FenceState resource = new FenceState();
-        for (int handle = 0; handle < ledger.size(); handle++) {
-            segments.add(segmentOf(ledger.read(handle, resource)));
+        for (int handle = 0; handle < table.size(); handle++) {
+            segments.add(segmentOf(table.read(handle, resource)));
         }
         return segments;
     }
 
-    private void write(final long journalId, final TrimmedHistory before, final Checkpoint begin) {
+    private void write(final long journalId, final TrimmedHistory before, final Checkpoint start) {
         try (QueueRecordSource records = new QueueRecordSource(directory, journalId, false);
-                FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             TrimmedHistory.write(
-                    directory, journalId, HistoryBegin.advance(before, records, journalId, begin, ledger), ledger);
+                    directory, journalId, HistoryBegin.advance(before, records, journalId, start, table), table);
         }
     }
 
     /** Returns the keys of the segments that hold a resource's last accepted record. */
-    private static Set<Long> lastingSegments(final FenceLogFiles fenceLog) {
+    private static Set<Long> lastRecordSegments(final FenceLogFiles fenceLog) {
         final Set<Long> segments = new HashSet<>();
         final FenceState resource = new FenceState();
         int count = 0;
@@ -368,7 +368,7 @@ public final class JournalRetention {
         return SegmentLocator.key(resource.lastGeneration(), SegmentLocator.segment(resource.lastLocator()));
     }
 
-    private List<Stored> stored() {
+    private List<Stored> listSegments() {
         final List<Stored> stored = new ArrayList<>();
         for (final long generation : directory.generations()) {
             for (final int segment : directory.segments(generation)) {

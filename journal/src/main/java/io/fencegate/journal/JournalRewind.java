@@ -33,17 +33,17 @@ public final class JournalRewind {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 TrimmedHistory history = TrimmedHistory.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
-                FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong())) {
+                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final long journalId = fenceLog.journalId();
             final Checkpoint end = CheckpointOrder.anew(
-                    history, records, journalId, position, fenceLog.checkpoint().entryOffset(), ledger);
+                    history, records, journalId, position, fenceLog.checkpoint().entryOffset(), table);
             if (end.position() != position || end.generation() != directory.generationLast()) {
                 throw new JournalCorruptException(
                         journal.toString(), position, "the journal cannot return to this position");
             }
             records.cutBehindLastRead(end.generation() + 1);
             JournalStart.sync(directory, end.generation());
-            FenceLog.begin(directory, journalId, end, ledger, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT)
+            FenceLog.begin(directory, journalId, end, table, JournalConfig.FENCE_LOG_RESERVE_LENGTH_DEFAULT)
                     .close();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot truncate the journal: directory=" + journal, e);

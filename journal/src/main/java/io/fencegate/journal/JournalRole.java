@@ -88,11 +88,11 @@ public record JournalRole(String text) {
             if (equals(SINGLE)) {
                 Files.deleteIfExists(file);
             } else {
-                final Path draft = Files.writeString(JournalDirectory.fresh(file), text + '\n');
-                try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                final Path temporary = Files.writeString(JournalDirectory.fresh(file), text + '\n');
+                try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                     channel.force(true);
                 }
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             }
             JournalDirectory.sync(directory);
         } catch (final IOException e) {

@@ -42,7 +42,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     private static final Logger LOGGER = LoggerFactory.getLogger(Journal.class);
 
     static JournalStart recover(
-            final JournalDirectory directory, final FenceLedger ledger, final RecoveryHandler handler) {
+            final JournalDirectory directory, final FenceLedger table, final RecoveryHandler handler) {
         if (!directory.holdsJournal()) {
             return new JournalStart(new SecureRandom().nextLong(), RecoveryPlan.NEW, List.of(), 0);
         }
@@ -50,9 +50,9 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
         handler.onRecovering();
         while (true) {
             try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
-                final JournalStart start = recover(directory, fenceLog, ledger, startNs);
+                final JournalStart start = recover(directory, fenceLog, table, startNs);
                 if (start != null) {
-                    tell(ledger, handler);
+                    deliverResources(table, handler);
                     return start;
                 }
             } catch (final JournalCorruptException | JournalForeignException damaged) {
@@ -60,15 +60,15 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
                     throw damaged;
                 }
             }
-            ledger.close();
+            table.close();
         }
     }
 
-    private static void tell(final FenceLedger ledger, final RecoveryHandler handler) {
-        handler.onRecovered(ledger.size(), ledger.nameBytes());
+    private static void deliverResources(final FenceLedger table, final RecoveryHandler handler) {
+        handler.onRecovered(table.size(), table.nameBytes());
         final FenceState resource = new FenceState();
-        for (int handle = 0; handle < ledger.size(); handle++) {
-            handler.onResource(ledger.read(handle, resource));
+        for (int handle = 0; handle < table.size(); handle++) {
+            handler.onResource(table.read(handle, resource));
         }
     }
 
@@ -76,10 +76,10 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     private static JournalStart recover(
             final JournalDirectory directory,
             final FenceLogFiles fenceLog,
-            final FenceLedger ledger,
+            final FenceLedger table,
             final long startNs) {
         try {
-            return recoverFrom(directory, fenceLog, ledger, startNs);
+            return recoverFrom(directory, fenceLog, table, startNs);
         } catch (final JournalCorruptException | UncheckedIOException e) {
             // It may have written a newer checkpoint and removed the records before it.
             if (JournalCheckpoint.isLatest(directory, fenceLog.checkpoint())) {
@@ -92,18 +92,18 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     private static JournalStart recoverFrom(
             final JournalDirectory directory,
             final FenceLogFiles fenceLog,
-            final FenceLedger ledger,
+            final FenceLedger table,
             final long startNs) {
         try (QueueRecordSource source = new QueueRecordSource(directory, fenceLog.journalId(), false)) {
             final RecoveryPlan plan =
-                    JournalRecovery.recover(fenceLog, source, fenceLog.journalId(), fenceLog.syncedPosition(), ledger);
+                    JournalRecovery.recover(fenceLog, source, fenceLog.journalId(), fenceLog.syncedPosition(), table);
             warn(plan, fenceLog.file());
-            finishCut(directory, fenceLog.journalId(), plan);
-            final Cut cut = plan.cut();
+            finishTruncation(directory, fenceLog.journalId(), plan);
+            final Cut damagedTail = plan.cut();
             return new JournalStart(
                     fenceLog.journalId(),
                     plan,
-                    cut == null ? List.of() : source.tails(cut.generation(), cut.position()),
+                    damagedTail == null ? List.of() : source.tails(damagedTail.generation(), damagedTail.position()),
                     System.nanoTime() - startNs);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot truncate the journal: directory=" + directory.root(), e);
@@ -156,7 +156,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
     }
 
     /** Returns a copy with the operator's token floor applied. */
-    JournalStart raisedTo(final Floor floor) {
+    JournalStart withFloor(final Floor floor) {
         return new JournalStart(journalId, plan.raisedTo(floor.token()), tails, elapsedNs);
     }
 
@@ -165,7 +165,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
      * the tail. A replay from the start of history would then read that tail as part of the journal, or trust its
      * synced positions. A tail that recovery truncated has neither effect, and stays in place.
      */
-    private static void finishCut(final JournalDirectory directory, final long journalId, final RecoveryPlan plan)
+    private static void finishTruncation(final JournalDirectory directory, final long journalId, final RecoveryPlan plan)
             throws IOException {
         final Checkpoint checkpoint = plan.checkpoint();
         if (plan.position() > checkpoint.position() || checkpoint.position() == 0 || !checkpoint.isEndOfGeneration()) {
@@ -191,7 +191,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
      * Copies the truncated data to {@code aside/}. Call it after the new generation has allocated its space. A failure
      * is only logged, because the data stays in its segment until retention removes that.
      */
-    void keepAside(final JournalDirectory directory, final long freeFloorBytes) {
+    void saveTails(final JournalDirectory directory, final long freeFloorBytes) {
         for (final SegmentTail tail : tails) {
             try {
                 FileSpace.check(directory.root(), tail.length(), freeFloorBytes);
@@ -208,7 +208,7 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
      * Syncs the records that recovery read. Those above the synced position are rewritten first, because after a failed
      * sync the kernel may consider their pages clean.
      */
-    static void syncRead(
+    static void syncRecovered(
             final JournalDirectory directory, final long journalId, final Checkpoint end, final long syncedPosition) {
         try {
             if (syncedPosition < end.position()) {

@@ -30,7 +30,7 @@ public final class JournalVerifier implements AutoCloseable {
     private static final int POLL_LIMIT = 1024;
 
     private final SortedMap<Integer, Long> refusalsByVerdict = new TreeMap<>();
-    private final FenceLedger ledger = new FenceLedger(new SecureRandom().nextLong());
+    private final FenceLedger table = new FenceLedger(new SecureRandom().nextLong());
     private final JournalReader reader;
     private final FenceLogAudit fenceLog;
     private final LastRecords lastRecords;
@@ -40,7 +40,7 @@ public final class JournalVerifier implements AutoCloseable {
 
     private JournalVerifier(final JournalReader reader) {
         this.reader = reader;
-        fenceLog = new FenceLogAudit(reader.fenceLog(), ledger);
+        fenceLog = new FenceLogAudit(reader.fenceLog(), table);
         lastRecords = new LastRecords(reader.directory(), reader.journalId());
     }
 
@@ -86,7 +86,7 @@ public final class JournalVerifier implements AutoCloseable {
 
     private JournalReport run() {
         JournalCorruptException violation = null;
-        Cut cut = null;
+        Cut damagedTail = null;
         try {
             fenceLog.beginAt(reader.takeHistory());
             int polled;
@@ -94,9 +94,9 @@ public final class JournalVerifier implements AutoCloseable {
                 polled = reader.poll(this::onRecord, POLL_LIMIT);
             } while (polled > 0);
             fenceLog.finish(reader.generationHighest());
-            lastRecords.verify(ledger, reader.positionFirst());
-            cut = reader.cut();
-            violation = cut == null || reader.isCopy() ? null : violationOf(cut);
+            lastRecords.verify(table, reader.positionFirst());
+            damagedTail = reader.cut();
+            violation = damagedTail == null || reader.isCopy() ? null : violationOf(damagedTail);
             if (violation == null && needsRecoveryCheck()) {
                 checkRecovery();
             }
@@ -109,12 +109,12 @@ public final class JournalVerifier implements AutoCloseable {
                 reader.positionFirst(),
                 reader.position(),
                 reader.syncedPosition(),
-                ledger.size(),
+                table.size(),
                 fencesRaised,
                 writesAccepted,
                 refusalsByVerdict,
                 refusalsOmitted,
-                reader.isCopy() ? cut : null,
+                reader.isCopy() ? damagedTail : null,
                 violation);
     }
 
@@ -136,18 +136,18 @@ public final class JournalVerifier implements AutoCloseable {
         }
     }
 
-    private JournalCorruptException violationOf(final Cut cut) {
+    private JournalCorruptException violationOf(final Cut damagedTail) {
         return new JournalCorruptException(
-                cut.file(),
-                cut.position(),
-                cut.reason() + "; the damage is after syncedPosition=" + reader.syncedPosition()
+                damagedTail.file(),
+                damagedTail.position(),
+                damagedTail.reason() + "; the damage is after syncedPosition=" + reader.syncedPosition()
                         + ", so the gateway truncates it at its next start");
     }
 
     private void onRecord(final RecordView record) {
-        final String wrong = ledger.apply(record);
-        if (wrong != null) {
-            throw new JournalCorruptException(reader.file(), record.position(), wrong);
+        final String violation = table.apply(record);
+        if (violation != null) {
+            throw new JournalCorruptException(reader.file(), record.position(), violation);
         }
         fenceLog.onReplayed(record.position());
         switch (record.kind()) {
@@ -180,6 +180,6 @@ public final class JournalVerifier implements AutoCloseable {
     /** Frees the verifier's off-heap memory. */
     @Override
     public void close() {
-        ledger.close();
+        table.close();
     }
 }

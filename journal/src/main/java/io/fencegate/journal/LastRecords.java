@@ -29,11 +29,11 @@ final class LastRecords {
     }
 
     /** Verifies the last records that the table has before {@code positionFirst}. */
-    void verify(final FenceLedger ledger, final long positionFirst) {
+    void verify(final FenceLedger table, final long positionFirst) {
         final Map<Integer, Long> missing = new HashMap<>();
         try (SegmentReads segments = new SegmentReads(directory, journalId)) {
-            for (int handle = 0; handle < ledger.size(); handle++) {
-                ledger.read(handle, resource);
+            for (int handle = 0; handle < table.size(); handle++) {
+                table.read(handle, resource);
                 if (resource.hasRecord() && resource.lastPosition() < positionFirst) {
                     if (!segments.read(resource.lastGeneration(), resource.lastLocator(), record)) {
                         missing.put(handle, resource.lastPosition());

@@ -19,43 +19,43 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
     static ReadStart find(final JournalDirectory directory, final JournalMark mark, final long positionFrom) {
         final TrimmedHistory history = TrimmedHistory.open(directory);
         try {
-            final Checkpoint begin = history.checkpoint();
+            final Checkpoint historyStart = history.checkpoint();
             if (mark.position() > 0) {
-                checkMark(mark, begin, history.file());
+                checkMark(mark, historyStart, history.file());
             }
             final long wanted = mark.position() > 0 ? mark.position() : positionFrom;
             return new ReadStart(
-                    directory, history, wanted <= begin.position() + 1 ? begin : search(directory, begin, wanted));
+                    directory, history, wanted <= historyStart.position() + 1 ? historyStart : search(directory, historyStart, wanted));
         } catch (final RuntimeException e) {
             history.close();
             throw e;
         }
     }
 
-    private static void checkMark(final JournalMark mark, final Checkpoint begin, final String file) {
-        if (mark.position() < begin.position()) {
-            throw new JournalTrimmedException(mark.position() + 1, begin.position() + 1);
+    private static void checkMark(final JournalMark mark, final Checkpoint historyStart, final String file) {
+        if (mark.position() < historyStart.position()) {
+            throw new JournalTrimmedException(mark.position() + 1, historyStart.position() + 1);
         }
-        if (mark.position() == begin.position() && mark.crc() != begin.crc()) {
+        if (mark.position() == historyStart.position() && mark.crc() != historyStart.crc()) {
             throw rewritten(file, mark.position(), "the record at the mark has a different checksum");
         }
     }
 
-    private static Checkpoint search(final JournalDirectory directory, final Checkpoint begin, final long wanted) {
+    private static Checkpoint search(final JournalDirectory directory, final Checkpoint historyStart, final long wanted) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             // After the synced position, power loss may have left a hole at which recovery will truncate.
-            final long whole = fenceLog.syncedPosition() + 1;
-            return new SegmentSearch(directory, fenceLog.journalId(), begin).before(Math.min(wanted, whole));
+            final long firstUnsynced = fenceLog.syncedPosition() + 1;
+            return new SegmentSearch(directory, fenceLog.journalId(), historyStart).before(Math.min(wanted, firstUnsynced));
         }
     }
 
     /** Creates the exception for records that were read and then lost to truncation or power loss. */
-    static JournalCorruptException rewritten(final String file, final long position, final String how) {
-        return new JournalCorruptException(file, position, "history was rewritten: " + how);
+    static JournalCorruptException rewritten(final String file, final long position, final String detail) {
+        return new JournalCorruptException(file, position, "history was rewritten: " + detail);
     }
 
     /** Returns whether reading starts at the start of history. */
-    boolean isBegin() {
+    boolean isHistoryStart() {
         return start.position() == history.checkpoint().position();
     }
 
@@ -65,7 +65,7 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
     }
 
     /** Throws if retention has overtaken the reader, in which case the next record is removed, not damaged. */
-    void checkKept(final long positionRead) {
+    void checkRetained(final long positionRead) {
         final List<Long> trimmed = directory.trimmed();
         if (!trimmed.isEmpty() && trimmed.get(trimmed.size() - 1) > positionRead) {
             throw new JournalTrimmedException(positionRead + 1, trimmed.get(trimmed.size() - 1) + 1);

@@ -76,7 +76,7 @@ final class RecordFilter {
     }
 
     /** Adopts the handle if it belongs to the selected name. */
-    void learn(final int newHandle, final DirectBuffer newName) {
+    void resolveHandle(final int newHandle, final DirectBuffer newName) {
         if (name != null && isNamed(newName)) {
             handle = newHandle;
         }
@@ -88,20 +88,20 @@ final class RecordFilter {
     }
 
     /** Clears the handle of the selected name. */
-    void unlearn() {
+    void clearHandle() {
         handle = name == null ? handle : RecordView.NO_HANDLE;
     }
 
     /** Clears the handle when it is reclaimed. Call it after {@link #matches}, for every record. */
     void onRecord(final RecordView record) {
         if (record.kind() == RecordView.Kind.FENCE_RECLAIMED && record.handle() == handle) {
-            unlearn();
+            clearHandle();
         }
     }
 
     boolean matches(final RecordView record) {
         if (record.kind() == RecordView.Kind.FENCE_RAISED) {
-            learn(record.handle(), record.bytes());
+            resolveHandle(record.handle(), record.bytes());
         }
         return (kinds & 1 << record.kind().ordinal()) != 0
                 && record.position() >= positionFrom

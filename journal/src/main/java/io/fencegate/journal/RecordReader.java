@@ -36,10 +36,10 @@ public final class RecordReader {
         if (recordGeneration != generation || SegmentLocator.segment(locator) != current.number()) {
             return false;
         }
-        final long begin = SegmentLocator.offset(locator) + Integer.BYTES;
-        final int available = (int) Math.max(0, current.end() - begin);
+        final long start = SegmentLocator.offset(locator) + Integer.BYTES;
+        final int available = (int) Math.max(0, current.end() - start);
         adapter.salt(current.salt());
-        adapter.decode(current.mapped(), (int) begin, available, record);
+        adapter.decode(current.mapped(), (int) start, available, record);
         record.found(generation, locator);
         return StoredRecords.defectOf(record, position, locator) == null;
     }

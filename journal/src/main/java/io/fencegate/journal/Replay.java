@@ -179,7 +179,7 @@ public final class Replay {
     JournalReader open(final NanoClock clock) {
         final JournalReader reader = JournalReader.open(directory, filter, mark, isCopy, clock);
         if (isNameless) {
-            reader.learnNoNames();
+            reader.disableNames();
         }
         return reader;
     }

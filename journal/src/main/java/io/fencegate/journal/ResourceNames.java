@@ -16,11 +16,11 @@ import org.agrona.DirectBuffer;
  */
 final class ResourceNames {
     private static final int CHUNK_LENGTH = 1 << 20;
-    private static final int PLACES_INITIAL = 64;
-    private static final int ROOM_MASK = 0xFF;
+    private static final int SLOTS_INITIAL = 64;
+    private static final int CAPACITY_MASK = 0xFF;
 
     private byte[][] chunks = new byte[1][];
-    private long[] places = new long[PLACES_INITIAL];
+    private long[] slots = new long[SLOTS_INITIAL];
 
     private int chunk = -1;
     private int offset = CHUNK_LENGTH;
@@ -30,23 +30,23 @@ final class ResourceNames {
         if (handle < 0) {
             return;
         }
-        if (handle >= places.length) {
-            places = Arrays.copyOf(places, Math.max(2 * places.length, handle + 1));
+        if (handle >= slots.length) {
+            slots = Arrays.copyOf(slots, Math.max(2 * slots.length, handle + 1));
         }
         final int length = name.capacity();
-        if (places[handle] == 0) {
-            places[handle] = allocate(length);
-        } else if ((places[handle] & ROOM_MASK) < length) {
+        if (slots[handle] == 0) {
+            slots[handle] = allocate(length);
+        } else if ((slots[handle] & CAPACITY_MASK) < length) {
             // Rounding up to a power of two bounds a handle's total space, however often it is renamed.
-            places[handle] = allocate(BitUtil.findNextPositivePowerOfTwo(length));
+            slots[handle] = allocate(BitUtil.findNextPositivePowerOfTwo(length));
         }
         byte[] bytes = chunkOf(handle);
         bytes[offsetOf(handle)] = (byte) length;
         name.getBytes(0, bytes, offsetOf(handle) + 1, length);
     }
 
-    private long allocate(final int room) {
-        if (offset + 1 + room > CHUNK_LENGTH) {
+    private long allocate(final int capacity) {
+        if (offset + 1 + capacity > CHUNK_LENGTH) {
             chunk++;
             if (chunk == chunks.length) {
                 chunks = Arrays.copyOf(chunks, 2 * chunk);
@@ -54,22 +54,22 @@ final class ResourceNames {
             chunks[chunk] = new byte[CHUNK_LENGTH];
             offset = 0;
         }
-        final long place = chunk + 1L << Integer.SIZE | offset << Byte.SIZE | room;
-        offset += 1 + room;
-        return place;
+        final long slot = chunk + 1L << Integer.SIZE | offset << Byte.SIZE | capacity;
+        offset += 1 + capacity;
+        return slot;
     }
 
     private byte[] chunkOf(final int handle) {
-        return chunks[(int) (places[handle] >>> Integer.SIZE) - 1];
+        return chunks[(int) (slots[handle] >>> Integer.SIZE) - 1];
     }
 
     private int offsetOf(final int handle) {
-        return (int) places[handle] >>> Byte.SIZE;
+        return (int) slots[handle] >>> Byte.SIZE;
     }
 
     /** Returns the name, or an empty string if the handle is unknown. */
     String get(final int handle) {
-        if (handle < 0 || handle >= places.length || places[handle] == 0) {
+        if (handle < 0 || handle >= slots.length || slots[handle] == 0) {
             return "";
         }
         byte[] bytes = chunkOf(handle);

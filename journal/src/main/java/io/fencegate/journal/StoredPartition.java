@@ -20,7 +20,7 @@ final class StoredPartition {
     static Optional<Path> find(final Path journal) throws IOException {
         return Stream.of(
                         journal.resolve(FILE_NAME),
-                        besides(journal),
+                        siblingFile(journal),
                         journal.toRealPath().resolveSibling(FILE_NAME))
                 .filter(Files::isRegularFile)
                 .findFirst();
@@ -29,7 +29,7 @@ final class StoredPartition {
     /** Throws if the member's directory belongs to another partition than the source. */
     static void requireSame(final Path source, final Path memberJournal) throws IOException {
         final Optional<Path> file = find(source);
-        final Path existing = besides(memberJournal);
+        final Path existing = siblingFile(memberJournal);
         if (file.isPresent() && Files.exists(existing) && Files.mismatch(file.get(), existing) >= 0) {
             throw new JournalForeignException(
                     existing.toString(), "the member's directory belongs to another partition than " + file.get());
@@ -40,16 +40,16 @@ final class StoredPartition {
     static void copy(final Path source, final Path memberJournal) throws IOException {
         final Optional<Path> file = find(source);
         if (file.isPresent()) {
-            final Path target = besides(memberJournal);
-            final Path draft = JournalDirectory.fresh(target);
-            Files.deleteIfExists(draft);
-            new FileCopy(bytes -> {}).copy(file.get(), draft);
-            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+            final Path target = siblingFile(memberJournal);
+            final Path temporary = JournalDirectory.fresh(target);
+            Files.deleteIfExists(temporary);
+            new FileCopy(bytes -> {}).copy(file.get(), temporary);
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
             JournalDirectory.sync(target.getParent());
         }
     }
 
-    private static Path besides(final Path journal) {
+    private static Path siblingFile(final Path journal) {
         return journal.toAbsolutePath().normalize().resolveSibling(FILE_NAME);
     }
 }

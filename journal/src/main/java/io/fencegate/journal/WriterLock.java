@@ -29,24 +29,24 @@ final class WriterLock implements AutoCloseable {
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
     private static final String PID_FORMAT = "pid %-19d\n";
     private static final int PID_LENGTH = 24;
-    private static final long STARTING_OFFSET = 1L << 62;
-    private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STARTUP_LOCK_OFFSET = 1L << 62;
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Path path;
     private final Object fileKey;
     private final FileChannel channel;
-    private final FileLock starting;
-    private long lookedNs;
+    private final FileLock startupLock;
+    private long lastCheckNs;
 
     private WriterLock(final Path path, final FileChannel channel) throws IOException {
         fileKey = keyOf(path);
         // A blocking lock, because checkNotStarting in another process holds it briefly.
-        starting = channel.lock(STARTING_OFFSET, 1, false);
+        startupLock = channel.lock(STARTUP_LOCK_OFFSET, 1, false);
         this.path = path;
         this.channel = channel;
     }
 
-    static synchronized WriterLock take(final JournalDirectory directory) {
+    static synchronized WriterLock acquire(final JournalDirectory directory) {
         BackupGuard.requireOutside(directory.root());
         final Path path = pathOf(directory);
         if (!HELD.add(path)) {
@@ -56,7 +56,7 @@ final class WriterLock implements AutoCloseable {
         try {
             channel = FileChannel.open(
                     path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            final FileLock lock = channel.tryLock(0, STARTING_OFFSET, false);
+            final FileLock lock = channel.tryLock(0, STARTUP_LOCK_OFFSET, false);
             if (lock == null) {
                 throw new JournalInUseException(
                         directory.root(), readPid(channel).strip());
@@ -88,7 +88,7 @@ final class WriterLock implements AutoCloseable {
             return;
         }
         try (FileChannel channel = FileChannel.open(directory.writerLock(), StandardOpenOption.READ);
-                FileLock lock = channel.tryLock(STARTING_OFFSET, 1, true)) {
+                FileLock lock = channel.tryLock(STARTUP_LOCK_OFFSET, 1, true)) {
             if (lock == null) {
                 throw JournalInUseException.starting(
                         directory.root(), readPid(channel).strip());
@@ -99,9 +99,9 @@ final class WriterLock implements AutoCloseable {
     }
 
     /** Releases the start-up lock. From now on the journal is only appended to. */
-    void started() {
+    void releaseStartupLock() {
         try {
-            starting.release();
+            startupLock.release();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot release the start-up lock: file=" + path, e);
         }
@@ -112,11 +112,11 @@ final class WriterLock implements AutoCloseable {
      *
      * @param nowNs monotonic time
      */
-    void tend(final long nowNs) {
-        if (nowNs - lookedNs < LOOK_INTERVAL_NS) {
+    void checkPeriodically(final long nowNs) {
+        if (nowNs - lastCheckNs < CHECK_INTERVAL_NS) {
             return;
         }
-        lookedNs = nowNs;
+        lastCheckNs = nowNs;
         check();
     }
 

@@ -40,7 +40,7 @@ final class WriterOrigin {
     private final long lastUsedMs;
     private long identity;
     private boolean isOriginal;
-    private boolean isTold;
+    private boolean hasWarned;
     private long position;
     private long renewedNs;
 
@@ -55,19 +55,19 @@ final class WriterOrigin {
     /** Reads the origin file. On a file system without stable inode numbers, every journal counts as original. */
     static WriterOrigin of(final JournalDirectory directory) {
         final Path file = directory.writerOrigin();
-        final boolean isAnyOriginal = !FileSystemKind.below(file).hasLastingInodes();
+        final boolean isAssumedOriginal = !FileSystemKind.below(file).hasLastingInodes();
         try {
             // A damaged file may not be valid ASCII, and ISO 8859-1 decodes any byte.
             final Matcher text = TEXT.matcher(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
-            final boolean isWhole = text.matches();
-            final String identity = isWhole ? text.group(2) : null;
+            final boolean isWellFormed = text.matches();
+            final String identity = isWellFormed ? text.group(2) : null;
             return new WriterOrigin(
                     directory,
-                    isAnyOriginal || isWhole && text.group(1).equals(inodeOf(file)),
+                    isAssumedOriginal || isWellFormed && text.group(1).equals(inodeOf(file)),
                     identity == null ? 0 : Long.parseUnsignedLong(identity, 16),
                     Files.getLastModifiedTime(file).toMillis());
         } catch (final NoSuchFileException missing) {
-            return new WriterOrigin(directory, isAnyOriginal, 0, System.currentTimeMillis());
+            return new WriterOrigin(directory, isAssumedOriginal, 0, System.currentTimeMillis());
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the journal's origin file: file=" + file, e);
         }
@@ -79,7 +79,7 @@ final class WriterOrigin {
      *
      * @throws UncheckedIOException if the journal is an original and the file cannot be written
      */
-    void onBackup() {
+    void onRestored() {
         identity = new SecureRandom().nextLong();
         if (isOriginal) {
             isOriginal = false;
@@ -113,34 +113,34 @@ final class WriterOrigin {
      */
     void renew() {
         final Path file = directory.writerOrigin();
-        final Path fresh = JournalDirectory.fresh(file);
+        final Path temporary = JournalDirectory.fresh(file);
         try {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
             try (FileChannel channel =
-                    FileChannel.open(fresh, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                channel.write(StandardCharsets.US_ASCII.encode(textOf(fresh)));
+                    FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                channel.write(StandardCharsets.US_ASCII.encode(textOf(temporary)));
                 channel.force(true);
             }
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             isOriginal = true;
-            isTold = false;
+            hasWarned = false;
         } catch (final IOException e) {
             if (!isOriginal) {
                 throw new UncheckedIOException("cannot write the journal's origin file: file=" + file, e);
             }
-            if (!isTold) {
+            if (!hasWarned) {
                 LOGGER.warn(
                         "cannot renew the origin file; a backup taken from now on may not be detected if it is"
                                 + " restored over this journal: file={}",
                         file,
                         e);
             }
-            isTold = true;
+            hasWarned = true;
         }
     }
 
     /** Renews the file at most once a minute, and only if the journal has grown. Returns the work count. */
-    int tend(final long nowNs, final long positionLast) {
+    int renewPeriodically(final long nowNs, final long positionLast) {
         if (positionLast == position || nowNs - renewedNs < INTERVAL_NS) {
             return 0;
         }

@@ -108,7 +108,7 @@ class JournalFloorTest {
     @Test
     void aStartThatBreaksOffDoesNotForgetThatABackupWasPutBack() {
         final long journalId = identity(temporary, Floor.NONE);
-        WriterOrigin.of(new JournalDirectory(temporary)).onBackup();
+        WriterOrigin.of(new JournalDirectory(temporary)).onRestored();
         assertNotEquals(journalId, identity(temporary, Floor.UNTOLD));
     }
 

@@ -20,10 +20,10 @@ public interface HostFacts {
     /**
      * Returns whether code on the class path may access a package of {@code java.base}.
      *
-     * @param deeply true for reflection on private members ({@code --add-opens}), false for public members
+     * @param isReflective true for reflection on private members ({@code --add-opens}), false for public members
      *     ({@code --add-exports})
      */
-    boolean reachable(String packageName, boolean deeply);
+    boolean isAccessible(String packageName, boolean isReflective);
 
     /** Returns a system property of this JVM. */
     Optional<String> property(String name);

@@ -20,7 +20,7 @@ final class JvmCheck {
     Finding jvm() {
         final List<String> missing = new ArrayList<>();
         for (final String flag : SettingsReader.arguments("jvm/required.args")) {
-            if (!holds(flag)) {
+            if (!isInEffect(flag)) {
                 missing.add(flag);
             }
         }
@@ -39,10 +39,10 @@ final class JvmCheck {
                         : "use the fencegate launcher, or run java @tuning/jvm/required.args");
     }
 
-    private boolean holds(final String flag) {
+    private boolean isInEffect(final String flag) {
         final Matcher access = PACKAGE.matcher(flag);
         if (access.matches()) {
-            return host.reachable(access.group(2), access.group(1).equals("opens"));
+            return host.isAccessible(access.group(2), access.group(1).equals("opens"));
         }
         final Matcher property = PROPERTY.matcher(flag);
         if (property.matches()) {

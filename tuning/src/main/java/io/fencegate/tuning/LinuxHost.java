@@ -52,13 +52,13 @@ public final class LinuxHost implements HostFacts {
     }
 
     @Override
-    public boolean reachable(final String packageName, final boolean deeply) {
+    public boolean isAccessible(final String packageName, final boolean isReflective) {
         final Module base = Object.class.getModule();
         final Module ours = LinuxHost.class.getModule();
         if (!base.getPackages().contains(packageName)) {
             return false;
         }
-        return deeply ? base.isOpen(packageName, ours) : base.isExported(packageName, ours);
+        return isReflective ? base.isOpen(packageName, ours) : base.isExported(packageName, ours);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class ProcessorChecks {
         final Set<Integer> isolated = host.text(SYSTEM + "cpu/isolated")
                 .<Set<Integer>>map(CpuList::parse)
                 .orElse(Set.of());
-        final int cores = host.processors() + setApart(pinned, isolated);
+        final int cores = host.processors() + uncountedCores(pinned, isolated);
         final Health health;
         if (cores < spinning || !online.containsAll(pinned)) {
             health = Health.FAIL;
@@ -51,14 +51,14 @@ final class ProcessorChecks {
         } else {
             health = Health.OK;
         }
-        final String mend;
+        final String fix;
         if (cores <= spinning || !online.containsAll(pinned)) {
-            mend = "./fencegate up --profile laptop";
+            fix = "./fencegate up --profile laptop";
         } else if (cores < 2) {
-            mend = "give this machine or container a second core";
+            fix = "give this machine or container a second core";
         } else {
             final String isolate = pinned.stream().map(String::valueOf).collect(Collectors.joining(","));
-            mend = "grubby --update-kernel=ALL --args='isolcpus=" + isolate + " nohz_full=" + isolate + "'; reboot";
+            fix = "grubby --update-kernel=ALL --args='isolcpus=" + isolate + " nohz_full=" + isolate + "'; reboot";
         }
         return Finding.of(
                 "cores",
@@ -66,7 +66,7 @@ final class ProcessorChecks {
                 "cores=" + cores + " spinning=" + spinning + " pinned=" + pinned + " isolated=" + isolated,
                 "a spinning thread that shares its core blocks other threads for a whole time slice,"
                         + " raising latency from microseconds to milliseconds",
-                mend);
+                fix);
     }
 
     private Finding plannedCores() {
@@ -104,13 +104,13 @@ final class ProcessorChecks {
     /**
      * Counts the pinned, isolated cores outside this process's affinity mask, which the JVM's processor count omits.
      */
-    private int setApart(final Set<Integer> pinned, final Set<Integer> isolated) {
-        final Set<Integer> apart = new TreeSet<>(pinned);
-        apart.retainAll(isolated);
-        apart.removeAll(host.text("/proc/self/status")
+    private int uncountedCores(final Set<Integer> pinned, final Set<Integer> isolated) {
+        final Set<Integer> uncounted = new TreeSet<>(pinned);
+        uncounted.retainAll(isolated);
+        uncounted.removeAll(host.text("/proc/self/status")
                 .<Set<Integer>>flatMap(CpuList::allowedIn)
                 .orElse(pinned));
-        return apart.size();
+        return uncounted.size();
     }
 
     /** Counts the spinning threads among the gateway's event loop and the driver's conductor, sender and receiver. */

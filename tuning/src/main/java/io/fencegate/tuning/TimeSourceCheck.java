@@ -28,10 +28,10 @@ final class TimeSourceCheck {
 
     Finding timeSources() {
         return host.output("chronyc", "-n", "-c", "sources")
-                .map(report -> judge("chrony", ofChrony(report)))
+                .map(report -> evaluate("chrony", ofChrony(report)))
                 .or(() -> host.output("ntpq", "-n", "-p")
                         .filter(report -> report.contains("refid"))
-                        .map(report -> judge("ntpd", ofNtpd(report))))
+                        .map(report -> evaluate("ntpd", ofNtpd(report))))
                 .or(this::timesyncd)
                 .orElseGet(() -> finding(false, "no running chrony, ntpd or timesyncd was found"));
     }
@@ -41,7 +41,7 @@ final class TimeSourceCheck {
         return host.output("timedatectl", "show-timesync", "--property=ServerName", "--value")
                 .map(String::strip)
                 .map(server ->
-                        judge("timesyncd", server.isEmpty() ? List.of() : List.of(new Source(server, 0, false))));
+                        evaluate("timesyncd", server.isEmpty() ? List.of() : List.of(new Source(server, 0, false))));
     }
 
     /** The fields are mode, state, name, stratum, poll, reach, last sample, two offsets in seconds, and error. */
@@ -65,7 +65,7 @@ final class TimeSourceCheck {
                 .toList();
     }
 
-    private static Finding judge(final String daemon, final List<Source> sources) {
+    private static Finding evaluate(final String daemon, final List<Source> sources) {
         List<Source> agreeing = List.of();
         for (final Source source : sources) {
             final List<Source> group =

@@ -29,18 +29,18 @@ final class VolumeChecks {
     Finding sharedMemory() {
         final Optional<HostFacts.Volume> volume =
                 host.volume(SHARED_MEMORY).filter(v -> v.type().equals("tmpfs"));
-        final long enough = server ? 2 * GIB : 256 * MIB;
-        final long least = server ? GIB : 32 * MIB;
+        final long recommended = server ? 2 * GIB : 256 * MIB;
+        final long minimum = server ? GIB : 32 * MIB;
         final long usable = volume.map(HostFacts.Volume::usableBytes).orElse(0L);
-        final Health health = usable < least ? Health.FAIL : usable < enough ? Health.WARN : Health.OK;
+        final Health health = usable < minimum ? Health.FAIL : usable < recommended ? Health.WARN : Health.OK;
         return Finding.of(
                 "shared-memory",
                 health,
                 "/dev/shm total=" + volume.map(HostFacts.Volume::totalBytes).orElse(0L) + " free=" + usable + " wanted="
-                        + enough,
+                        + recommended,
                 "each media driver keeps three term buffers per stream there, and crashes with SIGBUS if"
                         + " it fills up; containers often get only 64 MiB",
-                "mount -o remount,size=" + Math.max(2, 2 * enough / GIB) + "g /dev/shm");
+                "mount -o remount,size=" + Math.max(2, 2 * recommended / GIB) + "g /dev/shm");
     }
 
     Finding socketBuffers() {
@@ -70,16 +70,16 @@ final class VolumeChecks {
         final String type = volume.map(HostFacts.Volume::type).orElse("unknown");
         final long usable = volume.map(HostFacts.Volume::usableBytes).orElse(0L);
         final long segment = SystemUtil.parseSize("journal.segment.length", settings.get("journal.segment.length"));
-        final long least = 4 * segment;
+        final long minimum = 4 * segment;
         final boolean network = NETWORK.contains(type);
-        final boolean fleeting = MEMORY_ONLY.contains(type);
+        final boolean isVolatile = MEMORY_ONLY.contains(type);
         final Health health;
-        if (network || usable < least) {
+        if (network || usable < minimum) {
             health = Health.FAIL;
         } else {
-            health = fleeting || usable < 10 * least ? Health.WARN : Health.OK;
+            health = isVolatile || usable < 10 * minimum ? Health.WARN : Health.OK;
         }
-        final String found = "directory=" + directory + " type=" + type + " free=" + usable + " least=" + least;
+        final String found = "directory=" + directory + " type=" + type + " free=" + usable + " least=" + minimum;
         if (health != Health.FAIL && COPY_ON_WRITE.contains(type)) {
             return Finding.of(
                     "journal",
@@ -95,7 +95,7 @@ final class VolumeChecks {
                 found,
                 "the journal needs a local, persistent file system for its locks, memory mapping and"
                         + " syncs; writes are refused when the disk is full",
-                network || fleeting
+                network || isVolatile
                         ? "./fencegate up --dir /var/lib/fencegate"
                         : "./fencegate up --dir DIRECTORY_ON_A_LARGER_VOLUME");
     }

@@ -26,7 +26,7 @@ class DoctorTest {
         final List<Finding> findings = Doctor.run(host, Profile.named(profile), JOURNAL);
         assertEquals(12, findings.size());
         findings.forEach(finding -> assertEquals(Health.OK, finding.health(), finding::toString));
-        findings.forEach(finding -> assertEquals("", finding.mend()));
+        findings.forEach(finding -> assertEquals("", finding.fix()));
     }
 
     @Test
@@ -36,7 +36,7 @@ class DoctorTest {
         final Finding server = server("cores");
         assertEquals(Health.FAIL, server.health());
         assertTrue(server.found().startsWith("cores=2 spinning=4"), server::found);
-        assertTrue(server.mend().contains("laptop"), server::mend);
+        assertTrue(server.fix().contains("laptop"), server::fix);
     }
 
     @Test
@@ -84,7 +84,7 @@ class DoctorTest {
         host.text("/sys/devices/system/cpu/isolated", "");
         final Finding cores = server("cores");
         assertEquals(Health.WARN, cores.health());
-        assertTrue(cores.mend().contains("isolcpus=2,3,4,5,6 "), cores::mend);
+        assertTrue(cores.fix().contains("isolcpus=2,3,4,5,6 "), cores::fix);
         host.text("/sys/devices/system/cpu/online", "0-2,4-15");
         assertEquals(Health.FAIL, server("cores").health());
     }
@@ -114,7 +114,7 @@ class DoctorTest {
         host.text("/sys/devices/system/clocksource/clocksource0/current_clocksource", "hpet");
         final Finding clock = laptop("clock-source");
         assertEquals(Health.WARN, clock.health());
-        assertTrue(clock.mend().startsWith("echo tsc >"), clock::mend);
+        assertTrue(clock.fix().startsWith("echo tsc >"), clock::fix);
     }
 
     @Test
@@ -150,7 +150,7 @@ class DoctorTest {
         host.volume(SHM, new HostFacts.Volume("tmpfs", 200 << 20, 200 << 20));
         assertEquals(Health.WARN, laptop("shared-memory").health());
         assertEquals(Health.FAIL, server("shared-memory").health());
-        assertTrue(server("shared-memory").mend().contains("size=4g"));
+        assertTrue(server("shared-memory").fix().contains("size=4g"));
     }
 
     @Test
@@ -165,7 +165,7 @@ class DoctorTest {
         assertEquals(Health.OK, laptop("socket-buffers").health());
         final Finding server = server("socket-buffers");
         assertEquals(Health.FAIL, server.health());
-        assertEquals("sysctl -w net.core.rmem_max=2097152 net.core.wmem_max=2097152", server.mend());
+        assertEquals("sysctl -w net.core.rmem_max=2097152 net.core.wmem_max=2097152", server.fix());
     }
 
     @ParameterizedTest
@@ -215,7 +215,7 @@ class DoctorTest {
     void anOldJdkIsTooOld() {
         host.jdkFeature(11);
         assertEquals(Health.FAIL, laptop("jvm").health());
-        assertTrue(laptop("jvm").mend().contains("openjdk-17"));
+        assertTrue(laptop("jvm").fix().contains("openjdk-17"));
     }
 
     @Test
@@ -227,7 +227,7 @@ class DoctorTest {
         for (final Finding finding : findings) {
             assertFalse(finding.found().isBlank(), finding::toString);
             assertFalse(finding.why().isBlank(), finding::toString);
-            assertEquals(finding.health() == Health.OK, finding.mend().isEmpty(), finding::toString);
+            assertEquals(finding.health() == Health.OK, finding.fix().isEmpty(), finding::toString);
         }
     }
 

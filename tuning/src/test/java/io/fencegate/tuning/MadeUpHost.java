@@ -103,7 +103,7 @@ final class MadeUpHost implements HostFacts {
     }
 
     @Override
-    public boolean reachable(final String packageName, final boolean deeply) {
+    public boolean isAccessible(final String packageName, final boolean deeply) {
         return !unreachable.contains(packageName);
     }
 

@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
 abstract class TimedIdleStrategy implements IdleStrategy {
     private final NanoClock clock;
     private boolean isWaiting;
-    private long beganNs;
+    private long startNs;
 
     TimedIdleStrategy(final NanoClock clock) {
         this.clock = clock;
@@ -31,9 +31,9 @@ abstract class TimedIdleStrategy implements IdleStrategy {
         final long nowNs = clock.nanoTime();
         if (!isWaiting) {
             isWaiting = true;
-            beganNs = nowNs;
+            startNs = nowNs;
         }
-        idleAfter(nowNs - beganNs);
+        idleAfter(nowNs - startNs);
     }
 
     @Override

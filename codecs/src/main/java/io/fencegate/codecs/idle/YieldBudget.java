@@ -11,17 +11,17 @@ import org.agrona.concurrent.NanoClock;
  */
 final class YieldBudget {
     /** A yield that takes longer has cost a time slice. */
-    static final long DEAR_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    static final long SLOW_YIELD_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
     /**
      * This many fast yields make up for a slow one, which JIT compilation or garbage collection occasionally causes.
      */
-    static final int DEAR_DEBT = 32;
+    static final int SLOW_YIELD_DEBT = 32;
 
-    static final int DEBT_MAX = 3 * DEAR_DEBT;
+    static final int DEBT_MAX = 3 * SLOW_YIELD_DEBT;
 
     /** Yields are tried again after this time, at the risk of one time slice. */
-    static final long ABSTINENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    static final long SUSPENSION_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final NanoClock clock;
     private final Runnable yielding;
@@ -36,15 +36,15 @@ final class YieldBudget {
 
     /** Returns false, without yielding, while yields are too slow. */
     boolean tryYield() {
-        final long beganNs = clock.nanoTime();
-        if (beganNs - yieldAgainNs < 0) {
+        final long startNs = clock.nanoTime();
+        if (startNs - yieldAgainNs < 0) {
             return false;
         }
         yielding.run();
         final long nowNs = clock.nanoTime();
-        debt = nowNs - beganNs > DEAR_NS ? Math.min(debt + DEAR_DEBT, DEBT_MAX) : Math.max(debt - 1, 0);
+        debt = nowNs - startNs > SLOW_YIELD_NS ? Math.min(debt + SLOW_YIELD_DEBT, DEBT_MAX) : Math.max(debt - 1, 0);
         if (debt == DEBT_MAX) {
-            yieldAgainNs = nowNs + ABSTINENCE_NS;
+            yieldAgainNs = nowNs + SUSPENSION_NS;
         }
         return true;
     }

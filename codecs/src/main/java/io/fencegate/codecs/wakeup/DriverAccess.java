@@ -47,7 +47,7 @@ public final class DriverAccess implements AutoCloseable {
     }
 
     /** Counts the calling thread as waiting for a response, until {@link #endWait()}. */
-    public void beginWait() {
+    public void startWait() {
         if (local != null) {
             local.waiters().countWaiting(1);
         }

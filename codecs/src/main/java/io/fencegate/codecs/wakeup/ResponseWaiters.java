@@ -45,9 +45,9 @@ public final class ResponseWaiters {
     }
 
     synchronized void add(final int sessionId, final ParkSignal signal) {
-        final Waiter[] more = Arrays.copyOf(waiters, waiters.length + 1);
-        more[waiters.length] = new Waiter(sessionId, signal);
-        waiters = more;
+        final Waiter[] grown = Arrays.copyOf(waiters, waiters.length + 1);
+        grown[waiters.length] = new Waiter(sessionId, signal);
+        waiters = grown;
     }
 
     synchronized void remove(final ParkSignal signal) {

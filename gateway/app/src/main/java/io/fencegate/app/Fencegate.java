@@ -83,14 +83,14 @@ public final class Fencegate extends Program {
 
     /** Runs one command and exits with its exit code. */
     public static void main(final String[] args) {
-        FailStop.guardThreads();
+        FailStop.haltOnUncaughtException();
         System.exit(run(Terminal.ofProcess(), args));
     }
 
     /** Runs one command and returns its exit code. */
     public static int run(final Terminal terminal, final String... args) {
-        final Terminal painted = terminal.with(ColorChoice.in(args));
-        return run(() -> commandLine(painted, args), painted, args);
+        final Terminal colored = terminal.with(ColorChoice.in(args));
+        return run(() -> commandLine(colored, args), colored, args);
     }
 
     private static CommandLine commandLine(final Terminal terminal, final String... args) {

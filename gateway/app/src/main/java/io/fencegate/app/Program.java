@@ -62,8 +62,8 @@ public abstract class Program implements Callable<Integer> {
                     .setParameterExceptionHandler(failures)
                     .setExecutionExceptionHandler(failures)
                     .execute(args);
-        } catch (final Throwable impossible) {
-            return failures.report(impossible, false);
+        } catch (final Throwable unexpected) {
+            return failures.report(unexpected, false);
         }
     }
 
@@ -74,8 +74,8 @@ public abstract class Program implements Callable<Integer> {
     private static Path path(final String text) {
         try {
             return ValueSyntax.path(text);
-        } catch (final IllegalArgumentException wrong) {
-            throw new CommandLine.TypeConversionException(text + ": " + wrong.getMessage());
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandLine.TypeConversionException(text + ": " + invalid.getMessage());
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.jar.JarFile;
  */
 final class Rehearsal {
     /** One class from each jar that is loaded completely. */
-    private static final Class<?>[] OF_OUR_JARS = {
+    private static final Class<?>[] ONE_CLASS_PER_JAR = {
         Fencegate.class,
         io.fencegate.client.FencegateClient.class,
         io.fencegate.codecs.WireLimits.class,
@@ -45,8 +45,8 @@ final class Rehearsal {
         // Port 9 is the discard port, so no Fencegate server responds.
         Fencegate.run(silent, "leases", "--sequencer", "0=localhost:9", "--timeout", "200ms");
         Fencegate.run(silent, "read", "x", "--gateway", "aeron:udp?endpoint=localhost:9", "--timeout", "200ms");
-        for (final Class<?> one : OF_OUR_JARS) {
-            loadAll(one.getProtectionDomain().getCodeSource().getLocation().toURI());
+        for (final Class<?> type : ONE_CLASS_PER_JAR) {
+            loadAll(type.getProtectionDomain().getCodeSource().getLocation().toURI());
         }
         System.exit(0);
     }

@@ -61,7 +61,7 @@ final class DeployedNodes implements AutoCloseable {
         final DeployedNodes deployed = new DeployedNodes(Stage.open(directory.resolve("stage"), "unused"), file);
         final List<ChildProcess> launched =
                 IntStream.range(0, NODES).mapToObj(deployed::launch).toList();
-        launched.forEach(process -> deployed.nodes.add(deployed.stage.awaitRole(process)));
+        launched.forEach(process -> deployed.nodes.add(deployed.stage.awaitServer(process)));
         deployed.leader();
         return deployed;
     }
@@ -129,7 +129,7 @@ final class DeployedNodes implements AutoCloseable {
 
     /** Starts a node that has ended, and waits until it knows what the leader knows. */
     void restart(final int node) {
-        nodes.set(node, stage.awaitRole(launch(node)));
+        nodes.set(node, stage.awaitServer(launch(node)));
         awaitCaughtUp(node);
     }
 
@@ -139,7 +139,7 @@ final class DeployedNodes implements AutoCloseable {
     }
 
     private ChildProcess launch(final int node) {
-        return stage.launchRole(
+        return stage.launchServer(
                 "node" + node, "sequencer", "--node", Integer.toString(node), "--config", file.toString());
     }
 

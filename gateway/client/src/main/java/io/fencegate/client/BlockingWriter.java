@@ -83,7 +83,7 @@ final class BlockingWriter {
         begin();
         final DriverAccess driver = maySleepInDriver ? gateway.watchedDriver() : null;
         if (driver != null) {
-            driver.beginWait();
+            driver.startWait();
         }
         try {
             checkSession();

@@ -51,7 +51,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>Launch and close it on one thread. Any thread may call the accessors.
  */
 public final class ClusterNode implements AutoCloseable {
-    private static final long FAREWELL_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
+    private static final long END_OF_STREAM_LINGER_NS = 3 * Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS;
     private static final long PORT_RELEASE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final int MAINTENANCE_IDLE_MS = 20;
     private static final String LOG_GAP = "Cluster log must be contiguous";
@@ -63,7 +63,7 @@ public final class ClusterNode implements AutoCloseable {
     private final NodeListener listener;
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final NodeErrors errors;
-    private final JoinWatch joinWatch = new JoinWatch();
+    private final JoinWatch joinWatchdog = new JoinWatch();
 
     private volatile long clusterId;
     private NodeContexts contexts;
@@ -120,12 +120,12 @@ public final class ClusterNode implements AutoCloseable {
         final List<NodeDirectories> directories = new ArrayList<>();
         final List<ClusterNode> nodes = new ArrayList<>();
         try {
-            configs.forEach(config -> directories.add(NodeDirectories.take(config)));
-            final boolean isSettled =
-                    configs.size() == configs.get(0).members().size() && NodeDirectories.settle(directories);
+            configs.forEach(config -> directories.add(NodeDirectories.open(config)));
+            final boolean isMembershipConfirmed =
+                    configs.size() == configs.get(0).members().size() && NodeDirectories.confirmMembership(directories);
             for (int i = 0; i < configs.size(); i++) {
                 nodes.add(new ClusterNode(configs.get(i), directories.get(i), services.get(i), listener));
-                nodes.get(i).start(isSettled);
+                nodes.get(i).start(isMembershipConfirmed);
             }
             return List.copyOf(nodes);
         } catch (final Throwable t) {
@@ -225,15 +225,15 @@ public final class ClusterNode implements AutoCloseable {
         final boolean hasFollowers =
                 consensusModule != null && isLeader() && config.members().size() > 1;
         CloseHelper.closeAll(
-                container, consensusModule, idleStrategies, hasFollowers ? ClusterNode::awaitFarewell : null);
+                container, consensusModule, idleStrategies, hasFollowers ? ClusterNode::awaitEndOfStream : null);
         CloseHelper.closeAll(archive, driver, this::recordProgress, directories);
     }
 
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
-    private void start(final boolean isSettled) {
+    private void start(final boolean isMembershipConfirmed) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
         idleStrategies = NodeIdling.of(config);
-        final MediaDriver.Context driverContext = idleStrategies.driver(contexts.driver(() -> onLost("media driver")));
+        final MediaDriver.Context driverContext = idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver")));
         hosted.configure(driverContext);
         driver = MediaDriver.launch(driverContext);
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
@@ -242,16 +242,16 @@ public final class ClusterNode implements AutoCloseable {
         maintenance = newMaintenanceAgent();
         maintenanceRunner =
                 new AgentRunner(new SleepingMillisIdleStrategy(MAINTENANCE_IDLE_MS), errors, null, maintenance);
-        if (isSettled) {
+        if (isMembershipConfirmed) {
             maintenance.onStarted(startConsensus());
         }
-        AgentRunner.startOnThread(maintenanceRunner, contexts.named(ClusterThread.MAINTENANCE));
+        AgentRunner.startOnThread(maintenanceRunner, contexts.threadFactory(ClusterThread.MAINTENANCE));
     }
 
     /** Lets the driver signal the end of the log stream, which it does in its next heartbeat for that stream. */
-    private static void awaitFarewell() {
-        final long deadlineNs = System.nanoTime() + FAREWELL_NS;
-        for (long leftNs = FAREWELL_NS; leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
+    private static void awaitEndOfStream() {
+        final long deadlineNs = System.nanoTime() + END_OF_STREAM_LINGER_NS;
+        for (long leftNs = END_OF_STREAM_LINGER_NS; leftNs > 0; leftNs = deadlineNs - System.nanoTime()) {
             LockSupport.parkNanos(leftNs);
         }
     }
@@ -282,7 +282,7 @@ public final class ClusterNode implements AutoCloseable {
     private ConsensusModule.Context startConsensus() {
         clusterId = Membership.read(directories.cluster().toPath()).clusterId();
         final ConsensusModule.Context context =
-                idleStrategies.consensus(contexts.consensusModule(() -> onLost("consensus module")));
+                idleStrategies.consensus(contexts.consensusModule(() -> onComponentLost("consensus module")));
         context.errorHandler(new TruncationWatch(
                 context,
                 (reason, message) ->
@@ -294,8 +294,8 @@ public final class ClusterNode implements AutoCloseable {
                 new FailStopService(
                         hosted.service(), config.role().name(), config.memberId(), this::onStopped, progress),
                 this::onServiceError,
-                () -> onLost("service container"))));
-        outlastPauses(container.context().aeron().context());
+                () -> onComponentLost("service container"))));
+        extendImageLinger(container.context().aeron().context());
         return consensusModule.context();
     }
 
@@ -303,7 +303,7 @@ public final class ClusterNode implements AutoCloseable {
      * Only the service reads images on a thread other than its conductor's. Closed images must stay mapped for longer
      * than any pause that the node survives.
      */
-    private static void outlastPauses(final Aeron.Context service) {
+    private static void extendImageLinger(final Aeron.Context service) {
         service.resourceLingerDurationNs(2 * service.interServiceTimeoutNs());
     }
 
@@ -314,7 +314,7 @@ public final class ClusterNode implements AutoCloseable {
         final Function<ConsensusModule.Context, LongConsumer> hostedConsumers = context.clusterTimeConsumerSupplier();
         context.clusterTimeConsumerSupplier(concluded -> {
             final LongConsumer watch = nowMs ->
-                    joinWatch.onDutyCycle(concluded.electionStateCounter().get());
+                    joinWatchdog.onDutyCycle(concluded.electionStateCounter().get());
             return hostedConsumers == null ? watch : watch.andThen(hostedConsumers.apply(concluded));
         });
     }
@@ -358,30 +358,30 @@ public final class ClusterNode implements AutoCloseable {
         errors.onError(error);
     }
 
-    private void onLost(final String part) {
+    private void onComponentLost(final String component) {
         onStopped(
                 config.memberId(),
                 Reason.COMPONENT_LOST,
                 "a component of the " + config.role().name() + " node terminated: member=" + config.memberId()
-                        + " part=" + part,
+                        + " part=" + component,
                 null);
     }
 
-    private void onStopped(final int memberId, final Reason reason, final String fact, final Throwable cause) {
+    private void onStopped(final int memberId, final Reason reason, final String message, final Throwable cause) {
         if (isStopped.compareAndSet(false, true)) {
-            listener.onStopped(memberId, reason, fact, cause);
+            listener.onStopped(memberId, reason, message, cause);
         }
     }
 
     /** Errors during shutdown need no action, and are not reported. */
-    private void onError(final String fact) {
+    private void onError(final String message) {
         if (!isStopped.get()) {
-            tell("member " + config.memberId() + " " + fact);
+            report("member " + config.memberId() + " " + message);
         }
     }
 
-    private void tell(final String fact) {
-        listener.onProgress(config.memberId(), fact);
+    private void report(final String message) {
+        listener.onProgress(config.memberId(), message);
     }
 
     /** Starts components for the maintenance agent and receives its events. */
@@ -425,7 +425,7 @@ public final class ClusterNode implements AutoCloseable {
         @Override
         public ClusterBackup startCopy() {
             hasCopied = true;
-            return ClusterBackup.launch(contexts.copy(() -> onLost("log copy")));
+            return ClusterBackup.launch(contexts.copy(() -> onComponentLost("log copy")));
         }
 
         @Override
@@ -441,7 +441,7 @@ public final class ClusterNode implements AutoCloseable {
         @Override
         public void onTick() {
             recordProgress();
-            if (joinWatch.isStuck(contexts.clock().time())) {
+            if (joinWatchdog.isStuck(contexts.clock().time())) {
                 onStopped(
                         config.memberId(),
                         Reason.RESTART_REQUIRED,
@@ -453,23 +453,23 @@ public final class ClusterNode implements AutoCloseable {
         }
 
         @Override
-        public void onRefused(final String fact) {
-            onStopped(config.memberId(), Reason.CONFIGURATION, "member " + config.memberId() + " " + fact, null);
+        public void onRefused(final String message) {
+            onStopped(config.memberId(), Reason.CONFIGURATION, "member " + config.memberId() + " " + message, null);
         }
 
         @Override
-        public void onOutdated(final String fact) {
-            onStopped(config.memberId(), Reason.DIRECTORY_OUTDATED, "member " + config.memberId() + " " + fact, null);
+        public void onOutdated(final String message) {
+            onStopped(config.memberId(), Reason.DIRECTORY_OUTDATED, "member " + config.memberId() + " " + message, null);
         }
 
         @Override
-        public void onEnded() {
-            onLost("upkeep");
+        public void onTerminated() {
+            onComponentLost("upkeep");
         }
 
         @Override
-        public void onProgress(final String fact) {
-            tell(fact);
+        public void onProgress(final String message) {
+            report(message);
         }
     }
 }

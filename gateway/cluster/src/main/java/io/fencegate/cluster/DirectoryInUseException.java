@@ -4,7 +4,7 @@ package io.fencegate.cluster;
 public final class DirectoryInUseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    DirectoryInUseException(final String fact) {
-        super(fact);
+    DirectoryInUseException(final String message) {
+        super(message);
     }
 }

@@ -84,14 +84,14 @@ final class NodeContexts {
     }
 
     MediaDriver.Context driver(final Runnable terminationHook) {
-        return SoundReceiveEndpoint.with(ReservedPortBinder.install(new MediaDriver.Context()))
+        return SoundReceiveEndpoint.install(ReservedPortBinder.install(new MediaDriver.Context()))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
                 .nameResolver(new MemberNames(
                         config.members().stream().map(MemberAddress::host).toList()))
-                .asyncExecutorThreadFactory(named(ClusterThread.LOOKUP))
+                .asyncExecutorThreadFactory(threadFactory(ClusterThread.LOOKUP))
                 .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))
                 .timerIntervalNs(
                         SystemUtil.getDurationInNanos(Configuration.TIMER_INTERVAL_PROP_NAME, DRIVER_TIMER_INTERVAL_NS))
@@ -99,7 +99,7 @@ final class NodeContexts {
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .epochClock(clock)
-                .sharedThreadFactory(named(ClusterThread.DRIVER))
+                .sharedThreadFactory(threadFactory(ClusterThread.DRIVER))
                 .errorHandler(errorHandler)
                 .terminationHook(terminationHook);
     }
@@ -121,7 +121,7 @@ final class NodeContexts {
                 .recordChecksum(FrameChecksum.recording())
                 .replayChecksum(FrameChecksum.replay(onDamagedFrame))
                 .epochClock(clock)
-                .threadFactory(named(ClusterThread.ARCHIVE))
+                .threadFactory(threadFactory(ClusterThread.ARCHIVE))
                 .errorHandler(errorHandler);
     }
 
@@ -148,7 +148,7 @@ final class NodeContexts {
                 .startupCanvassTimeoutNs(TimeUnit.MILLISECONDS.toNanos(timings.startupCanvassMs()))
                 .clusterClock(clock)
                 .epochClock(clock)
-                .threadFactory(named(ClusterThread.CONSENSUS))
+                .threadFactory(threadFactory(ClusterThread.CONSENSUS))
                 .errorHandler(errorHandler)
                 .terminationHook(terminationHook);
     }
@@ -164,7 +164,7 @@ final class NodeContexts {
                 .serviceName(config.role().name() + "-" + config.memberId())
                 .appVersion(APP_VERSION)
                 .epochClock(clock)
-                .threadFactory(named(ClusterThread.SERVICE))
+                .threadFactory(threadFactory(ClusterThread.SERVICE))
                 .errorHandler(serviceErrors)
                 .terminationHook(terminationHook);
     }
@@ -179,18 +179,18 @@ final class NodeContexts {
                 .clusterDir(directories.cluster())
                 .markFileDir(new File(directories.run(), "copy"))
                 .clusterConsensusEndpoints(String.join(",", others))
-                .consensusChannel(UDP + "|endpoint=" + self.at(self.consensusPort()))
-                .catchupEndpoint(self.at(self.catchupPort()))
+                .consensusChannel(UDP + "|endpoint=" + self.endpoint(self.consensusPort()))
+                .catchupEndpoint(self.endpoint(self.catchupPort()))
                 .clusterArchiveContext(new AeronArchive.Context()
                         .controlRequestChannel(UDP)
-                        .controlResponseChannel(UDP + "|endpoint=" + self.at(self.archivePort())))
+                        .controlResponseChannel(UDP + "|endpoint=" + self.endpoint(self.archivePort())))
                 .sourceType(ClusterBackup.SourceType.LEADER)
                 .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
                 .clusterBackupCoolDownIntervalNs(TimeUnit.MILLISECONDS.toNanos(COPY_COOL_DOWN_MS))
                 .clusterBackupResponseTimeoutNs(TimeUnit.MILLISECONDS.toNanos(COPY_RESPONSE_TIMEOUT_MS))
                 .idleStrategySupplier(() -> new SleepingMillisIdleStrategy(1))
                 .epochClock(clock)
-                .threadFactory(named(ClusterThread.COPY))
+                .threadFactory(threadFactory(ClusterThread.COPY))
                 .errorHandler(errorHandler)
                 .terminationHook(terminationHook);
     }
@@ -226,7 +226,7 @@ final class NodeContexts {
 
     /** Archive requests, responses and replicated recordings are separate streams on one port, so none is ephemeral. */
     private String archiveChannel() {
-        return "aeron:udp?endpoint=" + config.self().at(config.self().archivePort());
+        return "aeron:udp?endpoint=" + config.self().endpoint(config.self().archivePort());
     }
 
     /** A cluster of one needs no network for its log. */
@@ -237,9 +237,9 @@ final class NodeContexts {
     }
 
     /** Returns a factory whose thread names itself when it runs. Aeron would give it a name that identifies no node. */
-    ThreadFactory named(final ClusterThread which) {
-        final String name = config.role().threadName(config.memberId(), which);
-        final ThreadFactory threads = config.threading().factories().apply(which);
+    ThreadFactory threadFactory(final ClusterThread thread) {
+        final String name = config.role().threadName(config.memberId(), thread);
+        final ThreadFactory threads = config.threading().factories().apply(thread);
         return task -> threads.newThread(() -> {
             Thread.currentThread().setName(name);
             task.run();

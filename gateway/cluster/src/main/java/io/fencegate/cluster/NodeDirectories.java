@@ -65,7 +65,7 @@ final class NodeDirectories implements AutoCloseable {
      * @throws IllegalArgumentException if they belong to another member, or are incomplete or corrupt
      * @throws UncheckedIOException if they cannot be created or read
      */
-    static NodeDirectories take(final NodeConfig config) {
+    static NodeDirectories open(final NodeConfig config) {
         final Path directory = config.storage().directory();
         FileChannel lockFile = null;
         try {
@@ -75,7 +75,7 @@ final class NodeDirectories implements AutoCloseable {
             checkAeronDirectory(config.storage().aeronDirectory());
             final NodeDirectories directories = new NodeDirectories(directory, lockFile);
 
-            directories.membership = directories.claim(
+            directories.membership = directories.loadMembership(
                     config.role().name(), config.memberId(), config.members().size());
             directories.verify(config.storage().fileSyncLevel() > 0);
             return directories;
@@ -94,16 +94,16 @@ final class NodeDirectories implements AutoCloseable {
      * @param all the directories of all its nodes
      * @return whether all belong to one cluster, so that the nodes may vote without a status exchange
      */
-    static boolean settle(final List<NodeDirectories> all) {
-        if (all.stream().allMatch(one -> one.membership.state() == DirectoryState.EMPTY)) {
-            final List<Long> founders =
-                    all.stream().map(one -> one.membership.incarnation()).toList();
-            all.forEach(one -> one.keep(one.membership.with(DirectoryState.MEMBER, founders)));
+    static boolean confirmMembership(final List<NodeDirectories> all) {
+        if (all.stream().allMatch(node -> node.membership.state() == DirectoryState.EMPTY)) {
+            final List<Long> initialIncarnations =
+                    all.stream().map(node -> node.membership.incarnation()).toList();
+            all.forEach(node -> node.storeMembership(node.membership.with(DirectoryState.MEMBER, initialIncarnations)));
         }
-        final List<Long> founders = all.get(0).membership.founders();
+        final List<Long> initialIncarnations = all.get(0).membership.initialIncarnations();
         return all.stream()
-                .allMatch(one -> one.membership.state() == DirectoryState.MEMBER
-                        && one.membership.founders().equals(founders));
+                .allMatch(node -> node.membership.state() == DirectoryState.MEMBER
+                        && node.membership.initialIncarnations().equals(initialIncarnations));
     }
 
     /** Implements {@link ClusterNode#setAside}. */
@@ -178,12 +178,12 @@ final class NodeDirectories implements AutoCloseable {
     }
 
     /** Reads or creates the membership file and checks it against this node. Discards an unfinished log copy. */
-    private Membership claim(final String role, final int memberId, final int members) {
+    private Membership loadMembership(final String role, final int memberId, final int members) {
         final Membership found = Membership.read(cluster().toPath());
         final boolean hasLog = new File(cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).length() > 0;
         final boolean hasArchive = new File(archive(), "archive.catalog").exists();
         if (found == null) {
-            return claimUnnamed(memberId, members, hasLog, hasArchive);
+            return createMembership(memberId, members, hasLog, hasArchive);
         }
         if (found.memberId() != memberId || found.members() != members) {
             throw new IllegalArgumentException("the directory belongs to another member: directory=" + directory
@@ -193,7 +193,7 @@ final class NodeDirectories implements AutoCloseable {
         if (found.state() == DirectoryState.SEEDING) {
             IoUtil.delete(archive(), true);
             IoUtil.delete(cluster(), true);
-            return keep(found.with(DirectoryState.EMPTY, Membership.nobody(members)));
+            return storeMembership(found.with(DirectoryState.EMPTY, Membership.noIncarnations(members)));
         }
         if (hasLog && !archive().exists()) {
             throw new DamagedDirectoryException("archive/ is missing, but cluster/ lists recordings: directory="
@@ -203,7 +203,7 @@ final class NodeDirectories implements AutoCloseable {
         return found;
     }
 
-    private Membership claimUnnamed(
+    private Membership createMembership(
             final int memberId, final int members, final boolean hasLog, final boolean hasArchive) {
         if (!hasLog && hasArchive) {
             throw new DamagedDirectoryException("archive/ has recordings, but cluster/ has no recording log: directory="
@@ -213,14 +213,14 @@ final class NodeDirectories implements AutoCloseable {
         if (hasLog && new File(run(), MetadataCopy.FILE_NAME).exists()) {
             throw new CorruptFileException(cluster().toPath().resolve(Membership.FILE_NAME), "missing");
         }
-        final Membership fresh = Membership.fresh(memberId, members);
-        return keep(hasLog ? fresh.with(DirectoryState.MEMBER, fresh.founders()) : fresh);
+        final Membership empty = Membership.empty(memberId, members);
+        return storeMembership(hasLog ? empty.with(DirectoryState.MEMBER, empty.initialIncarnations()) : empty);
     }
 
-    private Membership keep(final Membership now) {
-        now.write(cluster().toPath());
-        membership = now;
-        return now;
+    private Membership storeMembership(final Membership updated) {
+        updated.write(cluster().toPath());
+        membership = updated;
+        return updated;
     }
 
     private static FileChannel openLockFile(final Path directory) throws IOException {
@@ -253,16 +253,16 @@ final class NodeDirectories implements AutoCloseable {
                             + aeronDirectory + "; choose an empty directory");
         }
         if (cncFile.length() > CncFileDescriptor.META_DATA_LENGTH) {
-            checkNoDriverLives(aeronDirectory, cncFile);
+            checkNoActiveDriver(aeronDirectory, cncFile);
         }
     }
 
-    private static void checkNoDriverLives(final Path aeronDirectory, final File cncFile) {
+    private static void checkNoActiveDriver(final Path aeronDirectory, final File cncFile) {
         final MappedByteBuffer cnc = IoUtil.mapExistingFile(cncFile, "CnC file");
         try {
             final long pid = CncFileDescriptor.pid(CncFileDescriptor.createMetaDataBuffer(cnc));
             final boolean isProcessAlive = ProcessHandle.of(pid).isPresent();
-            if (isProcessAlive && CommonContext.isDriverActive(DRIVER_TIMEOUT_MS, fact -> {}, cnc)) {
+            if (isProcessAlive && CommonContext.isDriverActive(DRIVER_TIMEOUT_MS, message -> {}, cnc)) {
                 throw new DirectoryInUseException("the directory is in use by another media driver: aeronDirectory="
                         + aeronDirectory + " pid=" + pid);
             }

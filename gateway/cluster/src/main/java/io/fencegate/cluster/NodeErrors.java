@@ -22,7 +22,7 @@ final class NodeErrors implements ErrorHandler {
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
-    private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final AtomicLong count = new AtomicLong();
     private final Function<Throwable, String> describer;
     private final Consumer<String> listener;
@@ -41,9 +41,9 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         count.incrementAndGet();
-        final String fact = describer.apply(error);
-        if (told.size() < KINDS_MAX && told.add(NUMBER.matcher(fact).replaceAll("#"))) {
-            listener.accept("continues after an error: " + fact);
+        final String message = describer.apply(error);
+        if (reported.size() < KINDS_MAX && reported.add(NUMBER.matcher(message).replaceAll("#"))) {
+            listener.accept("continues after an error: " + message);
         }
     }
 

@@ -49,7 +49,7 @@ final class WakingNode implements NodeIdling {
     private boolean doesServiceRunDriver;
 
     /** Used by the consensus thread only. */
-    private long commitPositionAnnounced;
+    private long commitPositionSignalled;
 
     WakingNode(final NodeConfig config, final UnaryOperator<IdleStrategy> decorator) {
         this.decorator = decorator;
@@ -69,7 +69,7 @@ final class WakingNode implements NodeIdling {
         final IdleStrategy strategy = new WorkCountIdleStrategy(workCount -> {
             if (workCount > 0) {
                 consensusSignal.wake();
-                wakeDriverIfAlone();
+                wakeDriverIfUnpolled();
             }
             idle.idle(workCount);
         });
@@ -116,7 +116,7 @@ final class WakingNode implements NodeIdling {
     @Override
     public void wakeDriver() {
         consensusSignal.wake();
-        wakeDriverIfAlone();
+        wakeDriverIfUnpolled();
     }
 
     @Override
@@ -138,8 +138,8 @@ final class WakingNode implements NodeIdling {
         consensusSignal.watchSockets(true);
         final long commitPosition = context.commitPositionCounter().get();
         final boolean isLeader = context.clusterNodeRoleCounter().get() == Cluster.Role.LEADER.code();
-        if (commitPosition - commitPositionAnnounced > (isLeader ? 0 : FOLLOWER_LAG_MAX)) {
-            commitPositionAnnounced = commitPosition;
+        if (commitPosition - commitPositionSignalled > (isLeader ? 0 : FOLLOWER_LAG_MAX)) {
+            commitPositionSignalled = commitPosition;
             serviceSignal.wake();
         }
         if (consensusWork > 0) {
@@ -160,7 +160,7 @@ final class WakingNode implements NodeIdling {
         serviceSignal.wake();
     }
 
-    private void wakeDriverIfAlone() {
+    private void wakeDriverIfUnpolled() {
         if (!driver.isPolled()) {
             driver.wake();
         }

@@ -117,7 +117,7 @@ public final class GatewayMember implements AutoCloseable {
     /** {@return the positions of this member's Raft log and snapshots, at most about a second old} */
     public LogPositions log() {
         final HostedReplica running = replica;
-        return running == null ? LogPositions.NOTHING : running.node().log();
+        return running == null ? LogPositions.EMPTY : running.node().log();
     }
 
     /** Stops the member. If it leads, the others elect a new leader without waiting for a timeout. */

@@ -30,7 +30,7 @@ import org.agrona.CloseHelper;
 final class HostedReplica implements HostedService, AutoCloseable {
     private final Doorbell doorbell = new Doorbell();
     private final MemberConfig config;
-    private final MemberParts parts;
+    private final MemberParts memberContext;
     private final ReplicaService service;
     private final StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
@@ -40,7 +40,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
         this.config = config;
         final int memberId = config.node().memberId();
         staleLeaders = new StaleLeaderFilter(config.node().members().size());
-        parts = new MemberParts(
+        memberContext = new MemberParts(
                 config.gateway(),
                 new QuorumState(),
                 new OwnSessions(),
@@ -53,7 +53,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
                         "a gateway agent failed: member=" + memberId + " agent=" + agent + " cause=" + cause,
                         cause));
         service = new ReplicaService(
-                parts,
+                memberContext,
                 () -> peersOf(config, node.clusterId()),
                 new JournalSeeding.Start(
                         config.floor(), config.gateway().scope().partition(), journalDefect),
@@ -91,7 +91,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
 
     @Override
     public AuthenticatorSupplier authenticators() {
-        return parts::sessions;
+        return memberContext::authenticator;
     }
 
     @Override
@@ -118,12 +118,12 @@ final class HostedReplica implements HostedService, AutoCloseable {
 
     @Override
     public boolean isPermanent(final long logPosition) {
-        return logPosition <= parts.quorum().confirmedPosition();
+        return logPosition <= memberContext.quorum().confirmedPosition();
     }
 
     @Override
     public void configure(final MediaDriver.Context context) {
-        SoundReceiveEndpoint.filter(context, staleLeaders);
+        SoundReceiveEndpoint.addFilter(context, staleLeaders);
     }
 
     @Override
@@ -135,7 +135,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
                 .isIpcIngressAllowed(true)
                 .egressChannel("aeron:ipc?term-length=64k")
                 .clusterTimeConsumerSupplier(consensus -> new Confirmations(
-                        consensus, endpoints, staleLeaders, parts.disk()::isLow, parts.quorum(), doorbell::wake));
+                        consensus, endpoints, staleLeaders, memberContext.disk()::isLow, memberContext.quorum(), doorbell::wake));
     }
 
     @Override

@@ -49,7 +49,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
         final JournalConfig journal = gateway.journal();
         gateway = new GatewayConfig(
                 node.storage().aeronDirectory().toString(),
-                new Endpoints(false, self.at(self.ingressPort()), self.at(self.ingressPort() + 1)),
+                new Endpoints(false, self.endpoint(self.ingressPort()), self.endpoint(self.ingressPort() + 1)),
                 new JournalConfig(
                                 journalOf(node.storage().directory()),
                                 journal.segmentLength(),
@@ -99,8 +99,8 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
     /** Returns the gateway channel for clients: the channels of all members, joined by commas. */
     public static String clientChannel(final List<MemberAddress> members) {
         return members.stream()
-                .map(member -> "aeron:udp?endpoint=" + member.at(member.ingressPort()) + "|control="
-                        + member.at(member.ingressPort() + 1))
+                .map(member -> "aeron:udp?endpoint=" + member.endpoint(member.ingressPort()) + "|control="
+                        + member.endpoint(member.ingressPort() + 1))
                 .collect(Collectors.joining(","));
     }
 

@@ -24,7 +24,7 @@ record HostedSequencer(SequencerConfig config, ClusteredService service, Sequenc
         final CounterMirror mirror =
                 new CounterMirror(config.memberId(), config.load().sessionsMax(), counters);
         final SequencerService service =
-                new SequencerService(config.charter(), config.leases().keyFile(), counters, mirror);
+                new SequencerService(config.bootstrapConfig(), config.leases().keyFile(), counters, mirror);
         service.notices(notice -> listener.onProgress(config.memberId(), "member " + config.memberId() + " " + notice));
         return new HostedSequencer(config, service, counters);
     }

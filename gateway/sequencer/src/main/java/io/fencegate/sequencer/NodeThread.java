@@ -33,7 +33,7 @@ public enum NodeThread {
 
     static NodeThread of(final ClusterThread thread) {
         return Stream.of(values())
-                .filter(one -> one.thread == thread)
+                .filter(candidate -> candidate.thread == thread)
                 .findFirst()
                 .orElseThrow();
     }

@@ -27,7 +27,7 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Launch and close it on one thread. Any thread may call the accessors.
  */
 public final class SequencerCluster implements AutoCloseable {
-    private static final Path MEMORY = Path.of("/dev/shm");
+    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final List<MemberEndpoints> members;
@@ -140,16 +140,16 @@ public final class SequencerCluster implements AutoCloseable {
      * Starts a cluster with custom idle strategies.
      *
      * @param configs the configurations of all nodes, ordered by member ID
-     * @param idling called for each thread to wrap or replace its configured idle strategy
+     * @param idleDecorator called for each thread to wrap or replace its configured idle strategy
      * @param listener notified when a node fails
      * @return the running cluster, possibly without a leader yet; the caller must close it
      * @throws SequencerInUseException if one of the directories is in use
      */
     public static SequencerCluster launch(
             final List<SequencerConfig> configs,
-            final UnaryOperator<IdleStrategy> idling,
+            final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
-        return start(configs, config -> HostedSequencer.leaseTable(config, listener), idling, listener);
+        return start(configs, config -> HostedSequencer.leaseTable(config, listener), idleDecorator, listener);
     }
 
     /**
@@ -157,7 +157,7 @@ public final class SequencerCluster implements AutoCloseable {
      *
      * @param configs the configurations of all nodes, ordered by member ID
      * @param services creates one service for each node
-     * @param idling called for each thread to wrap or replace its configured idle strategy
+     * @param idleDecorator called for each thread to wrap or replace its configured idle strategy
      * @param listener notified when a node fails
      * @return the running cluster, possibly without a leader yet; the caller must close it
      * @throws SequencerInUseException if one of the directories is in use
@@ -165,9 +165,9 @@ public final class SequencerCluster implements AutoCloseable {
     public static SequencerCluster launchHosting(
             final List<SequencerConfig> configs,
             final Supplier<? extends ClusteredService> services,
-            final UnaryOperator<IdleStrategy> idling,
+            final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
-        return start(configs, config -> otherService(config, services.get()), idling, listener);
+        return start(configs, config -> otherService(config, services.get()), idleDecorator, listener);
     }
 
     private static SequencerCluster launchOnFreePorts(
@@ -196,11 +196,11 @@ public final class SequencerCluster implements AutoCloseable {
     private static SequencerCluster start(
             final List<SequencerConfig> configs,
             final Function<SequencerConfig, HostedSequencer> hosted,
-            final UnaryOperator<IdleStrategy> idling,
+            final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
         return new SequencerCluster(
                 configs.get(0).members(),
-                SequencerNode.launchAll(configs.stream().map(hosted).toList(), idling, listener));
+                SequencerNode.launchAll(configs.stream().map(hosted).toList(), idleDecorator, listener));
     }
 
     /** {@return the endpoints that clients connect to, in the form {@code 0=host:port,1=host:port}} */
@@ -246,7 +246,7 @@ public final class SequencerCluster implements AutoCloseable {
         final CRC32C crc = new CRC32C();
         crc.update(path, 0, path.length);
         final String name = "fencegate-sequencer-" + Long.toHexString(crc.getValue());
-        final boolean hasMemory = Files.isWritable(MEMORY);
-        return (hasMemory ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"))).resolve(name);
+        final boolean hasSharedMemory = Files.isWritable(SHARED_MEMORY);
+        return (hasSharedMemory ? SHARED_MEMORY : Path.of(System.getProperty("java.io.tmpdir"))).resolve(name);
     }
 }

@@ -233,7 +233,7 @@ public record SequencerConfig(
     }
 
     /** Returns the settings that must be identical on every node. */
-    Charter charter() {
+    Charter bootstrapConfig() {
         return new Charter(members.size(), timings.tickMs(), leases.limits());
     }
 

@@ -4,7 +4,7 @@ package io.fencegate.sequencer;
 public final class SequencerInUseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    SequencerInUseException(final String fact) {
-        super(fact);
+    SequencerInUseException(final String message) {
+        super(message);
     }
 }

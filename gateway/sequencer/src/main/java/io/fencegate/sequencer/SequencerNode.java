@@ -54,19 +54,19 @@ public final class SequencerNode implements AutoCloseable {
             final SequencerConfig config,
             final ClusteredService service,
             final SequencerCounters counters,
-            final UnaryOperator<IdleStrategy> idling,
+            final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
-        return launchAll(List.of(new HostedSequencer(config, service, counters)), idling, listener)
+        return launchAll(List.of(new HostedSequencer(config, service, counters)), idleDecorator, listener)
                 .get(0);
     }
 
     /** Starts a node for each service. */
     static List<SequencerNode> launchAll(
             final List<HostedSequencer> services,
-            final UnaryOperator<IdleStrategy> idling,
+            final UnaryOperator<IdleStrategy> idleDecorator,
             final StopListener listener) {
         final List<NodeConfig> configs = services.stream()
-                .map(service -> service.config().toNodeConfig(idling))
+                .map(service -> service.config().toNodeConfig(idleDecorator))
                 .toList();
         try {
             final List<ClusterNode> nodes = ClusterNode.launchAll(configs, services, new StopListenerAdapter(listener));

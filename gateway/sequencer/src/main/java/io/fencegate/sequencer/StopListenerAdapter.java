@@ -11,8 +11,8 @@ import io.fencegate.sequencer.service.StopListener.StopReason;
 record StopListenerAdapter(StopListener listener) implements NodeListener {
     @Override
     public void onStopped(final int memberId, final Reason reason, final String message, final Throwable cause) {
-        if (cause instanceof UnfitNodeException unfit) {
-            listener.onStopped(memberId, reasonOf(unfit), "member=" + memberId + ": " + unfit.getMessage(), null);
+        if (cause instanceof UnfitNodeException incompatible) {
+            listener.onStopped(memberId, reasonOf(incompatible), "member=" + memberId + ": " + incompatible.getMessage(), null);
         } else {
             listener.onStopped(memberId, reasonOf(reason), message, translate(cause));
         }
@@ -38,9 +38,9 @@ record StopListenerAdapter(StopListener listener) implements NodeListener {
         return cause instanceof CorruptFileException corrupt ? damaged(corrupt) : cause;
     }
 
-    private static StopReason reasonOf(final UnfitNodeException unfit) {
-        return switch (unfit.difference()) {
-            case CHARTER -> StopReason.CONFIGURATION;
+    private static StopReason reasonOf(final UnfitNodeException incompatible) {
+        return switch (incompatible.mismatch()) {
+            case CONFIGURATION -> StopReason.CONFIGURATION;
             case KEY -> StopReason.KEY_MISSING;
         };
     }

@@ -33,7 +33,7 @@ class FoundingClusterTest {
     @Test
     void theNodeWhoseLimitsAreNotTheLeadersStopsAndSaysItsOwn() {
         final List<SequencerConfig> configs = configs(3);
-        configs.forEach(config -> assertEquals(configs.get(0).charter(), config.charter()));
+        configs.forEach(config -> assertEquals(configs.get(0).bootstrapConfig(), config.bootstrapConfig()));
         final List<SequencerConfig> mixed =
                 List.of(configs.get(0), configs.get(1), configs.get(2).withLimits(OTHERS));
         try (SequencerCluster cluster = SequencerCluster.launch(mixed, this::onStopped)) {

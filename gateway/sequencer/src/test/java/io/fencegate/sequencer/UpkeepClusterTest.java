@@ -206,7 +206,7 @@ class UpkeepClusterTest {
             final CountersReader counters = reader.countersReader();
             final AtomicLong heard = new AtomicLong(-1);
             counters.forEach((counterId, typeId, key, label) -> {
-                if (typeId == SequencerCountersDescriptor.STRANGERS_HEARD_TYPE_ID) {
+                if (typeId == SequencerCountersDescriptor.FOREIGN_STATUSES_TYPE_ID) {
                     heard.set(counters.getCounterValue(counterId));
                 }
             });

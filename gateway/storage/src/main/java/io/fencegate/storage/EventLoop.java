@@ -28,14 +28,14 @@ final class EventLoop implements Agent, AutoCloseable {
     /**
      * After a request that came without a wake-up, as an older client's does, sleeps are capped at 1 ms for this long.
      */
-    private static final long UNANNOUNCED_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SHORT_SLEEPS_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Doorbell doorbell = new Doorbell();
     private final WakeIdleStrategy sleep = new WakeIdleStrategy(doorbell, WakeIdleStrategy.SPIN_NS);
-    private final EventLoopAgent line;
+    private final EventLoopAgent agent;
     private final LocalDriver localDriver;
-    private final DoorbellRinger driver;
-    private final DoorbellRinger driverOfBackground;
+    private final DoorbellRinger driverRinger;
+    private final DoorbellRinger backgroundDriverRinger;
     private final IdleStrategy idle;
 
     private boolean isPollingDriver;
@@ -43,17 +43,17 @@ final class EventLoop implements Agent, AutoCloseable {
     private long pollUntilNs;
 
     /** Call it only with the journal locked, so that a second gateway cannot take the doorbell. */
-    EventLoop(final EventLoopAgent line, final GatewayConfig config) {
-        this.line = line;
+    EventLoop(final EventLoopAgent agent, final GatewayConfig config) {
+        this.agent = agent;
         final String directory = config.aeronDirectory();
         final boolean hasUdp = config.endpoints().udpRequests() != null;
         localDriver = LocalDriver.find(directory).orElse(null);
-        driver = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
-        driverOfBackground = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
+        driverRinger = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
+        backgroundDriverRinger = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
         // A driver without a doorbell does not ring ours when a datagram arrives.
-        final boolean areAllAnnounced = !hasUdp || driver.connect() && driverOfBackground.connect();
+        final boolean canBeWoken = !hasUdp || driverRinger.connect() && backgroundDriverRinger.connect();
         final boolean sleeps = config.threading().isWoken()
-                && areAllAnnounced
+                && canBeWoken
                 && doorbell.listen(DoorbellAddress.ofGateway(directory));
         idle = sleeps
                 ? new WorkCountIdleStrategy(this::sleep)
@@ -61,7 +61,7 @@ final class EventLoop implements Agent, AutoCloseable {
         if (sleeps && localDriver != null) {
             localDriver.addWatcher(doorbell);
         }
-        pollUntilNs = line.nowNs();
+        pollUntilNs = agent.nowNs();
     }
 
     IdleStrategy idleStrategy() {
@@ -75,13 +75,13 @@ final class EventLoop implements Agent, AutoCloseable {
 
     /** Wakes the media driver, because another thread may have published to a UDP client. */
     synchronized void onBackgroundResponse() {
-        driverOfBackground.ring();
+        backgroundDriverRinger.ring();
     }
 
     @Override
     public int doWork() {
-        final int workCount = line.doWork();
-        final int transports = line.takeTransports();
+        final int workCount = agent.doWork();
+        final int transports = agent.takeTransports();
         if (workCount > 0 && transports != 0) {
             onResponses(transports);
         }
@@ -90,7 +90,7 @@ final class EventLoop implements Agent, AutoCloseable {
 
     @Override
     public void onClose() {
-        line.onClose();
+        agent.onClose();
         if (isPollingDriver) {
             pollDriver(false);
         }
@@ -98,7 +98,7 @@ final class EventLoop implements Agent, AutoCloseable {
 
     @Override
     public String roleName() {
-        return line.roleName();
+        return agent.roleName();
     }
 
     /** Call it once the thread has ended. */
@@ -107,21 +107,21 @@ final class EventLoop implements Agent, AutoCloseable {
         if (localDriver != null) {
             localDriver.removeWatcher(doorbell);
         }
-        CloseHelper.closeAll(doorbell, driver, driverOfBackground);
+        CloseHelper.closeAll(doorbell, driverRinger, backgroundDriverRinger);
     }
 
     private void onResponses(final int transports) {
         if (sleep.hasTimedOut()) {
-            pollUntilNs = line.nowNs() + UNANNOUNCED_NS;
+            pollUntilNs = agent.nowNs() + SHORT_SLEEPS_NS;
         }
         if ((transports & EventLoopAgent.UDP) == 0) {
-            if (isPollingDriver && line.nowNs() - udpResponseNs > UDP_QUIET_NS) {
+            if (isPollingDriver && agent.nowNs() - udpResponseNs > UDP_QUIET_NS) {
                 pollDriver(false);
             }
         } else if (localDriver == null) {
-            driver.ring();
+            driverRinger.ring();
         } else {
-            udpResponseNs = line.nowNs();
+            udpResponseNs = agent.nowNs();
             pollDriver(true);
         }
     }
@@ -135,7 +135,7 @@ final class EventLoop implements Agent, AutoCloseable {
     }
 
     private void sleep(final int workCount) {
-        sleep.sleepAtMost(line.nowNs() - pollUntilNs < 0 ? 1 : WakeIdleStrategy.SLEEP_MAX_MS)
+        sleep.sleepAtMost(agent.nowNs() - pollUntilNs < 0 ? 1 : WakeIdleStrategy.SLEEP_MAX_MS)
                 .idle(workCount);
     }
 }

@@ -32,14 +32,14 @@ public final class Gateway implements AutoCloseable {
     private static final long SERVING_POLL_NS = 100_000L;
 
     private static final long DRAIN_TIMEOUT_NS = 5_000_000_000L;
-    private static final long DRAIN_LOOK_NS = 1_000_000L;
+    private static final long DRAIN_POLL_NS = 1_000_000L;
 
     private final GatewayConfig config;
     private final Floor floor;
     private final GatewayAgents agents;
     private OffHeapFenceTable fences;
     private volatile EventLoop eventLoop;
-    private AgentRunner lineRunner;
+    private AgentRunner eventLoopRunner;
     private Journal journal;
     private RecoveryReport report;
     private boolean isClosed;
@@ -117,7 +117,7 @@ public final class Gateway implements AutoCloseable {
         }
         isClosed = true;
         drain();
-        CloseHelper.closeAll(lineRunner, eventLoop, agents::stopBackground, journal, agents, fences);
+        CloseHelper.closeAll(eventLoopRunner, eventLoop, agents::stopBackground, journal, agents, fences);
     }
 
     private void start() {
@@ -135,7 +135,7 @@ public final class Gateway implements AutoCloseable {
                 fences,
                 config.journal().directory().toString(),
                 sealer.hasKey() || config.scope().issuer().isExternal(),
-                this::startLine);
+                this::startEventLoop);
         journal = Journal.open(config.journal().withSyncs(config.durability() == Durability.DISK), floor, recovery);
         fences.raiseFloor(journal.recovered().floor());
         PartitionFile.claim(config.journal().directory(), config.scope().partition(), fences.size() > 0);
@@ -148,7 +148,7 @@ public final class Gateway implements AutoCloseable {
         agents.startBackground(journal, appended, ReplayBounds.of(journal, config.durability()));
 
         // 5. Hand the recovered state to the event loop.
-        startLine();
+        startEventLoop();
         agents.line()
                 .serve(new Served(
                         fences,
@@ -189,25 +189,25 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void startLine() {
-        if (lineRunner != null) {
+    private void startEventLoop() {
+        if (eventLoopRunner != null) {
             return;
         }
         eventLoop = new EventLoop(agents.line(), config);
-        lineRunner = agents.runLine(eventLoop);
+        eventLoopRunner = agents.runEventLoop(eventLoop);
         agents.listen();
     }
 
     private void drain() {
-        if (lineRunner == null) {
+        if (eventLoopRunner == null) {
             return;
         }
-        final EventLoopAgent line = agents.line();
-        line.drain();
+        final EventLoopAgent agent = agents.line();
+        agent.drain();
         eventLoop.onBackgroundWork();
-        final long beganNs = System.nanoTime();
-        while (!line.isDrained() && !lineRunner.isClosed() && System.nanoTime() - beganNs < DRAIN_TIMEOUT_NS) {
-            LockSupport.parkNanos(DRAIN_LOOK_NS);
+        final long startNs = System.nanoTime();
+        while (!agent.isDrained() && !eventLoopRunner.isClosed() && System.nanoTime() - startNs < DRAIN_TIMEOUT_NS) {
+            LockSupport.parkNanos(DRAIN_POLL_NS);
         }
     }
 }

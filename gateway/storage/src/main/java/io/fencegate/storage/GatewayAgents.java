@@ -53,13 +53,13 @@ public final class GatewayAgents implements AutoCloseable {
     private static final long AWAIT_NS = 1_000L;
 
     /** How long closing the gateway waits for a checkpoint in progress. */
-    private static final int CHECKPOINT_END_MS = 1000;
+    private static final int CHECKPOINT_CLOSE_TIMEOUT_MS = 1000;
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<AutoCloseable> backgroundRunners = new ArrayList<>();
     private final Handover replays = new Handover(ReplayAgent.CHANNELS_MAX);
     private final ResourceInquiry inquiry = new ResourceInquiry();
-    private final OlderRecords older = new OlderRecords();
+    private final OlderRecords olderRecords = new OlderRecords();
     private final GatewayConfig config;
     private final FailStop failStop;
     private final Runnable onBackgroundResponse;
@@ -70,7 +70,7 @@ public final class GatewayAgents implements AutoCloseable {
     private GatewayCounters counters;
     private AdmissionAgent admission;
     private AgentRunner admissionRunner;
-    private EventLoopAgent line;
+    private EventLoopAgent eventLoopAgent;
     private volatile GatewayErrors errors;
 
     /**
@@ -106,8 +106,8 @@ public final class GatewayAgents implements AutoCloseable {
                 ? WakeIdleStrategy.timerOnly()
                 : config.threading().admission().get();
         admissionRunner = scheduler.run(admission, wakingDriver(idle));
-        line = new EventLoopAgent(
-                config.sessions(), handover, inquiry, older, counters, clock, SystemEpochClock.INSTANCE);
+        eventLoopAgent = new EventLoopAgent(
+                config.sessions(), handover, inquiry, olderRecords, counters, clock, SystemEpochClock.INSTANCE);
     }
 
     /** Opens the endpoints, and returns once clients can connect. */
@@ -131,13 +131,13 @@ public final class GatewayAgents implements AutoCloseable {
      */
     public void startBackground(final Journal journal, final AppendedPosition appended, final ReplayBounds bounds) {
         errors = GatewayErrors.create(Path.of(config.aeronDirectory()));
-        startOnDisk(journal, appended);
+        startJournalAgents(journal, appended);
         startKeys();
 
         final ReplaySource source = new ReplaySource(
                         journal, config.journal().directory(), bounds, errors, clock.nanoTime())
-                .of(config.scope().partition());
-        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, older, counters, clock);
+                .restrictTo(config.scope().partition());
+        final ReplayAgent agent = new ReplayAgent(source, replays, inquiry, olderRecords, counters, clock);
         runOnDemand(
                 agent,
                 agent::hasWork,
@@ -166,7 +166,7 @@ public final class GatewayAgents implements AutoCloseable {
 
     /** {@return the event loop's agent, once connected} */
     public EventLoopAgent line() {
-        return line;
+        return eventLoopAgent;
     }
 
     /** {@return the counters, once connected} */
@@ -186,7 +186,7 @@ public final class GatewayAgents implements AutoCloseable {
      */
     @Deprecated
     public Errands errands() {
-        return new Errands(inquiry, older);
+        return new Errands(inquiry, olderRecords);
     }
 
     /** {@return the event loop's sealer, whose keys are reloaded} */
@@ -206,8 +206,8 @@ public final class GatewayAgents implements AutoCloseable {
         CloseHelper.closeAll(this::stopBackground, admissionRunner, aeron, errors);
     }
 
-    AgentRunner runLine(final EventLoop eventLoop) {
-        return scheduler.runLine(eventLoop, eventLoop.idleStrategy(), eventLoop::onBackgroundWork);
+    AgentRunner runEventLoop(final EventLoop eventLoop) {
+        return scheduler.runEventLoop(eventLoop, eventLoop.idleStrategy(), eventLoop::onBackgroundWork);
     }
 
     private void startKeys() {
@@ -219,7 +219,7 @@ public final class GatewayAgents implements AutoCloseable {
         }
     }
 
-    private void startOnDisk(final Journal journal, final AppendedPosition appended) {
+    private void startJournalAgents(final Journal journal, final AppendedPosition appended) {
         startSync(SyncAgent.ofFences(journal.fenceLog()));
         if (config.durability() == Durability.DISK) {
             startSync(SyncAgent.ofRecords(journal, appended, counters::countSync));
@@ -232,7 +232,7 @@ public final class GatewayAgents implements AutoCloseable {
                 new CheckpointAgent(journal, config.journal(), counters::countMissedCheckpoint, errors, clock),
                 loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
-        backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_END_MS, interrupted -> {}));
+        backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_CLOSE_TIMEOUT_MS, interrupted -> {}));
         backgroundRunners.add(() -> counters.logRefusal(true));
     }
 

@@ -30,17 +30,17 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
     private static final int LENGTH = 64 << 10;
 
     /** The space for non-fatal errors. The rest is reserved, so that a fatal error always fits. */
-    private static final int SURVIVED_LENGTH = 48 << 10;
+    private static final int NON_FATAL_LENGTH = 48 << 10;
 
     private final File file;
-    private final DistinctErrorLog survived;
+    private final DistinctErrorLog nonFatal;
     private final DistinctErrorLog fatal;
 
     private GatewayErrors(final File file, final ByteBuffer memory) {
         this.file = file;
-        survived = new DistinctErrorLog(new UnsafeBuffer(memory, 0, SURVIVED_LENGTH), SystemEpochClock.INSTANCE);
+        nonFatal = new DistinctErrorLog(new UnsafeBuffer(memory, 0, NON_FATAL_LENGTH), SystemEpochClock.INSTANCE);
         fatal = new DistinctErrorLog(
-                new UnsafeBuffer(memory, SURVIVED_LENGTH, LENGTH - SURVIVED_LENGTH), SystemEpochClock.INSTANCE);
+                new UnsafeBuffer(memory, NON_FATAL_LENGTH, LENGTH - NON_FATAL_LENGTH), SystemEpochClock.INSTANCE);
     }
 
     /**
@@ -77,14 +77,14 @@ public final class GatewayErrors implements ErrorHandler, AutoCloseable {
             return;
         }
         if (bytes.length == LENGTH) {
-            ErrorLogReader.read(new UnsafeBuffer(bytes, 0, SURVIVED_LENGTH), visitor);
-            ErrorLogReader.read(new UnsafeBuffer(bytes, SURVIVED_LENGTH, LENGTH - SURVIVED_LENGTH), visitor);
+            ErrorLogReader.read(new UnsafeBuffer(bytes, 0, NON_FATAL_LENGTH), visitor);
+            ErrorLogReader.read(new UnsafeBuffer(bytes, NON_FATAL_LENGTH, LENGTH - NON_FATAL_LENGTH), visitor);
         }
     }
 
     @Override
     public void onError(final Throwable cause) {
-        survived.record(cause);
+        nonFatal.record(cause);
     }
 
     /** Records an error that stops the gateway. */

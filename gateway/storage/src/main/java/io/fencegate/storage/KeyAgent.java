@@ -30,7 +30,7 @@ final class KeyAgent implements Agent {
     private final ErrorHandler errors;
     private final NanoClock clock;
     private List<Long> fingerprints;
-    private long lookedNs;
+    private long reloadedNs;
 
     /**
      * Creates the agent. Its first reload is due in one second.
@@ -54,24 +54,24 @@ final class KeyAgent implements Agent {
         this.errors = errors;
         this.clock = clock;
         fingerprints = fingerprints(keys);
-        lookedNs = clock.nanoTime();
+        reloadedNs = clock.nanoTime();
     }
 
     @Override
     public int doWork() {
         final long nowNs = clock.nanoTime();
-        if (nowNs - lookedNs < INTERVAL_NS) {
+        if (nowNs - reloadedNs < INTERVAL_NS) {
             return 0;
         }
-        lookedNs = nowNs;
+        reloadedNs = nowNs;
         credentials.look();
         if (sealer.hasKey()) {
-            lookForKeys();
+            reloadKeys();
         }
         return 0;
     }
 
-    private void lookForKeys() {
+    private void reloadKeys() {
         final List<SealKey> keys = read();
         final List<Long> found = fingerprints(keys);
         if (found.isEmpty()) {

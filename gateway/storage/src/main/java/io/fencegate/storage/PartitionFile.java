@@ -39,11 +39,11 @@ public final class PartitionFile {
             if (exists || hasFences) {
                 throw ScopeMismatchException.of(stored, partition, directory.toString());
             }
-            final Path draft = Files.writeString(JournalDirectory.fresh(file), partition + "\n");
-            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+            final Path temporary = Files.writeString(JournalDirectory.fresh(file), partition + "\n");
+            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             JournalDirectory.sync(directory);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot use the partition file: file=" + file, e);

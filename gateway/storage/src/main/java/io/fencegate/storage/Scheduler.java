@@ -22,7 +22,7 @@ final class Scheduler {
     private final Waker waker = new Waker();
     private final Threading threading;
     private final FailStop failStop;
-    private volatile Runnable wakeLine = () -> {};
+    private volatile Runnable wakeEventLoop = () -> {};
 
     /** Creates a scheduler that passes any agent's exception to {@code failStop}, on that agent's thread. */
     Scheduler(final Threading threading, final FailStop failStop) {
@@ -31,13 +31,13 @@ final class Scheduler {
     }
 
     /** Starts the event loop. {@code wake} is called whenever another agent has done work. */
-    AgentRunner runLine(final Agent line, final IdleStrategy idle, final Runnable wake) {
-        wakeLine = wake;
-        final Agent duty = switch (threading.mode()) {
-            case SHARED -> withWaker(line);
-            case DEDICATED -> line;
+    AgentRunner runEventLoop(final Agent eventLoop, final IdleStrategy idle, final Runnable wake) {
+        wakeEventLoop = wake;
+        final Agent agent = switch (threading.mode()) {
+            case SHARED -> withWaker(eventLoop);
+            case DEDICATED -> eventLoop;
         };
-        return start(duty, idle);
+        return start(agent, idle);
     }
 
     /**
@@ -56,7 +56,7 @@ final class Scheduler {
         waker.add(sleeper);
         final AgentRunner runner = run(agent, sleeper);
         return () -> {
-            sleeper.dismiss();
+            sleeper.stopSleeping();
             runner.close(0, null);
         };
     }
@@ -65,7 +65,7 @@ final class Scheduler {
     AgentRunner run(final Agent agent, final IdleStrategy idle) {
         return start(agent, new WorkCountIdleStrategy(workCount -> {
             if (workCount > 0) {
-                wakeLine.run();
+                wakeEventLoop.run();
             }
             idle.idle(workCount);
         }));
@@ -73,7 +73,7 @@ final class Scheduler {
 
     /** For an event loop on the caller's own thread: returns the agent to call in each of its duty cycles. */
     Agent waker(final Runnable wake) {
-        wakeLine = wake;
+        wakeEventLoop = wake;
         return waker;
     }
 
@@ -84,11 +84,11 @@ final class Scheduler {
         return runner;
     }
 
-    private Agent withWaker(final Agent line) {
-        return new CompositeAgent(line, waker) {
+    private Agent withWaker(final Agent eventLoop) {
+        return new CompositeAgent(eventLoop, waker) {
             @Override
             public String roleName() {
-                return line.roleName();
+                return eventLoop.roleName();
             }
         };
     }

@@ -13,25 +13,25 @@ import org.agrona.concurrent.IdleStrategy;
  */
 final class Sleeper implements IdleStrategy {
     /** Idle duty cycles before the agent parks, so that work that follows at once needs no system call to wake it. */
-    static final int LOOKS_MAX = 32;
+    static final int IDLE_CYCLES_MAX = 32;
 
-    private final AtomicReference<Thread> asleep = new AtomicReference<>();
+    private final AtomicReference<Thread> parkedThread = new AtomicReference<>();
     private final BooleanSupplier hasWork;
-    private final IdleStrategy awake;
+    private final IdleStrategy delegate;
     private final long sleepMaxNs;
-    private volatile boolean isDismissed;
-    private int looks;
+    private volatile boolean isStopping;
+    private int idleCycles;
 
     /**
      * Creates the strategy.
      *
      * @param hasWork whether the agent has work to do or to watch; called by both threads, and must not block
-     * @param awake the idle strategy until the agent parks
+     * @param delegate the idle strategy until the agent parks
      * @param sleepMaxNs the longest that the agent parks if it is not woken
      */
-    Sleeper(final BooleanSupplier hasWork, final IdleStrategy awake, final long sleepMaxNs) {
+    Sleeper(final BooleanSupplier hasWork, final IdleStrategy delegate, final long sleepMaxNs) {
         this.hasWork = hasWork;
-        this.awake = awake;
+        this.delegate = delegate;
         this.sleepMaxNs = sleepMaxNs;
     }
 
@@ -46,11 +46,11 @@ final class Sleeper implements IdleStrategy {
 
     @Override
     public void idle() {
-        if (looks < LOOKS_MAX) {
-            looks++;
-            awake.idle();
-        } else if (isDismissed || hasWork.getAsBoolean()) {
-            awake.idle();
+        if (idleCycles < IDLE_CYCLES_MAX) {
+            idleCycles++;
+            delegate.idle();
+        } else if (isStopping || hasWork.getAsBoolean()) {
+            delegate.idle();
         } else {
             sleep();
         }
@@ -58,13 +58,13 @@ final class Sleeper implements IdleStrategy {
 
     @Override
     public void reset() {
-        looks = 0;
-        awake.reset();
+        idleCycles = 0;
+        delegate.reset();
     }
 
     /** Wakes the agent if it is parked and has work. Returns 1 if it did, else 0. */
     int wakeForWork() {
-        if (asleep.get() == null || !hasWork.getAsBoolean()) {
+        if (parkedThread.get() == null || !hasWork.getAsBoolean()) {
             return 0;
         }
         wake();
@@ -72,22 +72,22 @@ final class Sleeper implements IdleStrategy {
     }
 
     /** Wakes the agent and keeps it from parking again, so that it can stop. */
-    void dismiss() {
-        isDismissed = true;
+    void stopSleeping() {
+        isStopping = true;
         wake();
     }
 
     private void wake() {
-        LockSupport.unpark(asleep.getAndSet(null));
+        LockSupport.unpark(parkedThread.getAndSet(null));
     }
 
     private void sleep() {
-        asleep.set(Thread.currentThread());
+        parkedThread.set(Thread.currentThread());
         // stopSleeping() runs only once: either it sees this thread, or this thread sees its flag.
-        if (!isDismissed) {
+        if (!isStopping) {
             LockSupport.parkNanos(this, sleepMaxNs);
         }
-        final boolean isWoken = asleep.getAndSet(null) == null;
+        final boolean isWoken = parkedThread.getAndSet(null) == null;
         if (isWoken) {
             reset();
         }

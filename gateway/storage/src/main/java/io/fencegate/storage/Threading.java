@@ -147,11 +147,11 @@ public record Threading(
     /**
      * Returns a copy whose event loop polls with the given idle strategy. This disables wake-ups.
      *
-     * @param lineIdles supplies the event loop's idle strategy
+     * @param idleStrategies supplies the event loop's idle strategy
      * @return the modified copy
      */
-    public Threading withLine(final Supplier<IdleStrategy> lineIdles) {
-        return new Threading(mode, sleepMaxNs, lineIdles, sync, admission, threads, false);
+    public Threading withLine(final Supplier<IdleStrategy> idleStrategies) {
+        return new Threading(mode, sleepMaxNs, idleStrategies, sync, admission, threads, false);
     }
 
     /**

@@ -58,13 +58,13 @@ import org.agrona.concurrent.status.CountersManager;
  */
 public final class WarmUp {
     private static final int REQUESTS_STREAM_ID = 5101;
-    private static final int ANSWERS_STREAM_ID = 5102;
+    private static final int RESPONSES_STREAM_ID = 5102;
     private static final int COUNTER_TYPE_ID = 5199;
     private static final int PAYLOAD_LENGTH = 64;
     private static final int NAME_BYTES = 64;
     private static final int SEGMENT_LENGTH = 16 << 20;
     private static final int COUNTERS_LENGTH = 64 << 10;
-    private static final int WRITES_PER_TURN = 16;
+    private static final int WRITES_PER_CYCLE = 16;
     private static final FragmentHandler IGNORED = (buffer, offset, length, header) -> {};
     private static final long CLIENT_ID = 1;
     private static final long TOKEN = Token.of(0, 1);
@@ -78,25 +78,25 @@ public final class WarmUp {
     private final GatewayCounters counters;
     private final Journal journal;
     private final SyncAgent fenceSync;
-    private final EventLoopAgent line;
+    private final EventLoopAgent eventLoop;
     private final ExclusivePublication requests;
-    private final Subscription answersIn;
-    private int unanswered;
+    private final Subscription responsesIn;
+    private int pendingResponses;
 
     private WarmUp(final Aeron aeron, final Journal journal, final OffHeapFenceTable fences) {
         conductor = aeron.conductorAgentInvoker();
         this.journal = journal;
         fenceSync = SyncAgent.ofFences(journal.fenceLog());
-        final CountersManager unseen = new CountersManager(aligned(4 * COUNTERS_LENGTH), aligned(COUNTERS_LENGTH));
-        counters = new GatewayCounters((typeId, label) -> unseen.newCounter(label, typeId));
+        final CountersManager privateCounters = new CountersManager(aligned(4 * COUNTERS_LENGTH), aligned(COUNTERS_LENGTH));
+        counters = new GatewayCounters((typeId, label) -> privateCounters.newCounter(label, typeId));
 
         final String channel = "aeron:ipc?term-length=1m|session-id="
                 + ThreadLocalRandom.current().nextInt();
         final Subscription requestsIn = aeron.addSubscription(channel, REQUESTS_STREAM_ID);
-        answersIn = aeron.addSubscription(channel, ANSWERS_STREAM_ID);
+        responsesIn = aeron.addSubscription(channel, RESPONSES_STREAM_ID);
         requests = aeron.addExclusivePublication(channel, REQUESTS_STREAM_ID);
-        final ExclusivePublication answersOut = aeron.addExclusivePublication(channel, ANSWERS_STREAM_ID);
-        while (!requestsIn.isConnected() || !answersOut.isConnected()) {
+        final ExclusivePublication responsesOut = aeron.addExclusivePublication(channel, RESPONSES_STREAM_ID);
+        while (!requestsIn.isConnected() || !responsesOut.isConnected()) {
             conductor.invoke();
         }
 
@@ -105,10 +105,10 @@ public final class WarmUp {
         final Handover handover = new Handover(1);
         handover.admit(new ClientChannel(
                 requestsIn.imageAtIndex(0),
-                answersOut,
+                responsesOut,
                 new Session(limits, clock.nanoTime()),
-                new ReadPosition(aeron.countersReader(), answersOut)));
-        line = new EventLoopAgent(
+                new ReadPosition(aeron.countersReader(), responsesOut)));
+        eventLoop = new EventLoopAgent(
                 limits,
                 handover,
                 new ResourceInquiry(),
@@ -116,7 +116,7 @@ public final class WarmUp {
                 counters,
                 clock,
                 SystemEpochClock.INSTANCE);
-        line.serve(new Served(
+        eventLoop.serve(new Served(
                 fences, Sealer.of(List.of()), journal, Durability.PROCESS, new AppendedPosition(), PAYLOAD_LENGTH));
     }
 
@@ -173,7 +173,7 @@ public final class WarmUp {
         await();
         int sequence = 0;
         while (sequence < writes && counters.answers(Verdict.STORAGE_FULL) == 0) {
-            for (int i = 0; i < WRITES_PER_TURN; i++) {
+            for (int i = 0; i < WRITES_PER_CYCLE; i++) {
                 sequence++;
                 send(write(sequence));
             }
@@ -189,35 +189,35 @@ public final class WarmUp {
         }
         offer(goodbye());
         while (counters.get(GatewayCounter.SESSIONS) > 0) {
-            turn();
+            runCycle();
         }
     }
 
     private void send(final int length) {
         offer(length);
-        unanswered++;
+        pendingResponses++;
     }
 
     private void offer(final int length) {
         while (requests.offer(request, 0, length) < 0) {
-            turn();
+            runCycle();
         }
     }
 
     private void await() {
-        while (unanswered > 0) {
-            turn();
+        while (pendingResponses > 0) {
+            runCycle();
         }
     }
 
-    private void turn() {
+    private void runCycle() {
         // Throws if the driver is lost, which ends any wait here.
         conductor.invoke();
-        line.doWork();
+        eventLoop.doWork();
         fenceSync.doWork();
         journal.tend(SystemNanoClock.INSTANCE.nanoTime());
         journal.seal();
-        unanswered -= answersIn.poll(IGNORED, WRITES_PER_TURN);
+        pendingResponses -= responsesIn.poll(IGNORED, WRITES_PER_CYCLE);
     }
 
     private int hello() {

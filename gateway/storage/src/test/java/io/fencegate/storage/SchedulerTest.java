@@ -41,7 +41,7 @@ class SchedulerTest {
         Await.until("it sleeps", syncs::isAsleep);
         final int cycles = syncs.cycles.get();
 
-        line.awaitCycles(2 * Sleeper.LOOKS_MAX);
+        line.awaitCycles(2 * Sleeper.IDLE_CYCLES_MAX);
         assertEquals(cycles, syncs.cycles.get());
 
         syncs.doOne();
@@ -62,14 +62,14 @@ class SchedulerTest {
     void whoIsNotWokenHasADutyCycleNowAndThen() {
         start(SchedulerMode.SHARED, TimeUnit.MILLISECONDS.toNanos(1));
 
-        syncs.awaitCycles(2 * Sleeper.LOOKS_MAX);
+        syncs.awaitCycles(2 * Sleeper.IDLE_CYCLES_MAX);
     }
 
     @Test
     void aDedicatedLineLooksAfterNobody() {
         start(SchedulerMode.DEDICATED, EVER_NS);
 
-        syncs.awaitCycles(2 * Sleeper.LOOKS_MAX);
+        syncs.awaitCycles(2 * Sleeper.IDLE_CYCLES_MAX);
         syncs.doOne();
 
         assertEquals(0, syncs.asked.get());
@@ -113,7 +113,7 @@ class SchedulerTest {
         final Threading threading =
                 new Threading(mode, sleepMaxNs, WireFixture::idle, WireFixture::idle, WireFixture::idle, Thread::new);
         scheduler = new Scheduler(threading, (agent, cause) -> failures.add(agent + ": " + cause.getMessage()));
-        running.add(scheduler.runLine(line, WireFixture.idle(), () -> {}));
+        running.add(scheduler.runEventLoop(line, WireFixture.idle(), () -> {}));
         runOnDemand(syncs);
     }
 

@@ -161,7 +161,7 @@ final class Servers implements AutoCloseable {
         final List<SequencerConfig> configs =
                 SequencerConfig.embedded(members, directory.resolve("sequencer"), directory.resolve("aeron"), keys);
         running.addAll(SequencerCluster.launch(
-                        configs, (member, reason, fact, cause) -> onFailure("sequencer failed: " + fact, cause))
+                        configs, (member, reason, details, cause) -> onFailure("sequencer failed: " + details, cause))
                 .nodes());
     }
 

@@ -50,7 +50,7 @@ final class ZooKeeperLock implements ExternalLock, Watcher {
         return CuratorCall.run(path, () -> {
             try {
                 node = DRIVER.createsTheLock(curator, ZKPaths.makePath(path, NODE_PREFIX), null);
-                final Outcome outcome = awaitTurn(mayWait);
+                final Outcome outcome = awaitHeadOfQueue(mayWait);
                 if (outcome == Outcome.HELD) {
                     // Unlike checkExists, this sets no watcher on a node that is already gone.
                     final Stat stat = new Stat();
@@ -64,7 +64,7 @@ final class ZooKeeperLock implements ExternalLock, Watcher {
         });
     }
 
-    private Outcome awaitTurn(final boolean mayWait) throws Exception {
+    private Outcome awaitHeadOfQueue(final boolean mayWait) throws Exception {
         while (true) {
             final List<String> queue = LockInternals.getSortedChildren(curator, path, NODE_PREFIX, DRIVER);
             final int position = queue.indexOf(ZKPaths.getNodeFromPath(node));

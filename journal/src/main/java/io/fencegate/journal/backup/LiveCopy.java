@@ -164,15 +164,15 @@ public final class LiveCopy {
         final SortedSet<Segment> wanted = upTo(last, segments);
         openAhead(wanted);
         copyState(stateEnds);
-        boolean isWhole = true;
+        boolean isComplete = true;
         for (final Segment segment : wanted) {
             if (!complete.containsKey(segment)
                     && !tryCopy(segment, segment.equals(last) ? end.offset : Long.MAX_VALUE)) {
                 // Retention moves the start of history first. Otherwise this segment is not needed, or is lost.
-                isWhole &= trimmed.equals(source.trimmed());
+                isComplete &= trimmed.equals(source.trimmed());
             }
         }
-        return isWhole ? end : null;
+        return isComplete ? end : null;
     }
 
     private SortedSet<Segment> listSegments() {
@@ -305,11 +305,11 @@ public final class LiveCopy {
     private static long writtenLength(final FileChannel channel) throws IOException {
         final ByteBuffer block = ByteBuffer.allocate(SCAN_LENGTH);
         for (long end = channel.size(); end > 0; end -= SCAN_LENGTH) {
-            final long begin = Math.max(0, end - SCAN_LENGTH);
+            final long start = Math.max(0, end - SCAN_LENGTH);
             final int used =
-                    FileBytes.usedIn(new UnsafeBuffer(block.array()), FileBytes.fill(block.clear(), channel, begin));
+                    FileBytes.usedIn(new UnsafeBuffer(block.array()), FileBytes.fill(block.clear(), channel, start));
             if (used > 0) {
-                return begin + used;
+                return start + used;
             }
         }
         return 0;

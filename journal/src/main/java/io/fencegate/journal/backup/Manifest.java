@@ -53,7 +53,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
         final String text = FileCopy.readStart(file, LENGTH_MAX);
         final String body = text.substring(0, Math.max(0, text.lastIndexOf("end ")));
         final Matcher head = HEAD.matcher(body);
-        if (!text.equals(sealed(body)) || !head.lookingAt()) {
+        if (!text.equals(withChecksum(body)) || !head.lookingAt()) {
             throw new JournalCorruptException(
                     file.toString(), 0, "the manifest is incomplete, damaged or of a newer format");
         }
@@ -85,7 +85,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
                 new StringBuilder(FORMAT + "journalId " + HEX.toHexDigits(journalId) + "\nposition " + position + "\n");
         files.forEach((path, content) ->
                 body.append("file " + HEX.toHexDigits(content.crc) + " " + content.length + " " + path + "\n"));
-        final String text = sealed(body.toString());
+        final String text = withChecksum(body.toString());
         if (text.length() > LENGTH_MAX) {
             throw new IOException(tooLong(text.length()) + "; let retention remove segments");
         }
@@ -96,7 +96,7 @@ public record Manifest(long journalId, long position, Map<String, Content> files
         return "the manifest is too long: length=" + length + " lengthMax=" + LENGTH_MAX;
     }
 
-    private static String sealed(final String body) {
+    private static String withChecksum(final String body) {
         final CRC32C crc = new CRC32C();
         crc.update(body.getBytes(StandardCharsets.ISO_8859_1));
         return body + "end " + HEX.toHexDigits((int) crc.getValue()) + "\n";

@@ -23,26 +23,26 @@ public final class Background {
 
     private static final ThreadLocal<Background> CURRENT = new ThreadLocal<>();
 
-    private final long restNs;
-    private final BooleanSupplier isHurried;
+    private final long pauseNs;
+    private final BooleanSupplier isUrgent;
     private final NanoClock clock;
     private long busySinceNs;
 
-    Background(final long restNs, final BooleanSupplier isHurried, final NanoClock clock) {
-        this.restNs = restNs;
-        this.isHurried = isHurried;
+    Background(final long pauseNs, final BooleanSupplier isUrgent, final NanoClock clock) {
+        this.pauseNs = pauseNs;
+        this.isUrgent = isUrgent;
         this.clock = clock;
-        begin();
+        startStep();
     }
 
     /**
      * Registers the calling thread as a background thread.
      *
-     * @param restUs the pause after each 100 µs of work, in microseconds; longer if no core is free afterwards
-     * @param isHurried returns true while the event loop will soon need this thread's work, which suspends the pauses
+     * @param pauseUs the pause after each 100 µs of work, in microseconds; longer if no core is free afterwards
+     * @param isUrgent returns true while the event loop will soon need this thread's work, which suspends the pauses
      */
-    public static void enter(final long restUs, final BooleanSupplier isHurried) {
-        CURRENT.set(new Background(TimeUnit.MICROSECONDS.toNanos(restUs), isHurried, SystemNanoClock.INSTANCE));
+    public static void enter(final long pauseUs, final BooleanSupplier isUrgent) {
+        CURRENT.set(new Background(TimeUnit.MICROSECONDS.toNanos(pauseUs), isUrgent, SystemNanoClock.INSTANCE));
     }
 
     /**
@@ -51,24 +51,24 @@ public final class Background {
     public static void wake() {
         final Background current = CURRENT.get();
         if (current != null) {
-            current.begin();
+            current.startStep();
         }
     }
 
     /** Parks the calling thread briefly, if it is a background thread and a pause is due. */
     public static void rest() {
         final Background current = CURRENT.get();
-        if (current != null && current.isRestDue()) {
-            LockSupport.parkNanos(current.restNs);
-            current.begin();
+        if (current != null && current.isPauseDue()) {
+            LockSupport.parkNanos(current.pauseNs);
+            current.startStep();
         }
     }
 
-    void begin() {
+    void startStep() {
         busySinceNs = clock.nanoTime();
     }
 
-    boolean isRestDue() {
-        return clock.nanoTime() - busySinceNs >= STEP_NS && !isHurried.getAsBoolean();
+    boolean isPauseDue() {
+        return clock.nanoTime() - busySinceNs >= STEP_NS && !isUrgent.getAsBoolean();
     }
 }

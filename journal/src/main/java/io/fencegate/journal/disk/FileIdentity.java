@@ -49,9 +49,9 @@ public final class FileIdentity {
             throw new IOException("file cannot be opened: file=" + file);
         }
         try {
-            final ByteBuffer answer = BufferUtil.allocateDirectAligned(Long.BYTES, Long.BYTES);
-            final int failed = LIBRARY.ioctl(descriptor, GET_VERSION, BufferUtil.address(answer));
-            return failed == 0 ? answer.order(ByteOrder.nativeOrder()).getInt(0) : 0;
+            final ByteBuffer version = BufferUtil.allocateDirectAligned(Long.BYTES, Long.BYTES);
+            final int result = LIBRARY.ioctl(descriptor, GET_VERSION, BufferUtil.address(version));
+            return result == 0 ? version.order(ByteOrder.nativeOrder()).getInt(0) : 0;
         } finally {
             posix.close(descriptor);
         }

@@ -99,13 +99,13 @@ public final class FileSpace {
         long stepLength = Background.STEP_LENGTH;
         long reserved = 0;
         while (reserved < length) {
-            final long beginNs = System.nanoTime();
+            final long startNs = System.nanoTime();
             if (posix.fallocate(descriptor, 0, reserved, Math.min(stepLength, length - reserved)) != 0) {
                 return false;
             }
             reserved += stepLength;
             // On a disk, fallocate only updates metadata and steps can grow. On tmpfs it fills every page.
-            final boolean isQuick = System.nanoTime() - beginNs < Background.STEP_NS;
+            final boolean isQuick = System.nanoTime() - startNs < Background.STEP_NS;
             stepLength = isQuick || stepLength == Background.STEP_LENGTH ? 2 * stepLength : Background.STEP_LENGTH;
             Background.rest();
         }

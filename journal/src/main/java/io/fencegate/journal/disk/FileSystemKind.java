@@ -35,7 +35,7 @@ public final class FileSystemKind {
             "rclone",
             "gcsfuse",
             "juicefs");
-    private static final Set<String> WITH_LASTING_INODES =
+    private static final Set<String> WITH_STABLE_INODES =
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "bcachefs", "tmpfs");
     private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
     private static final String FUSE = "fuse.";
@@ -90,6 +90,6 @@ public final class FileSystemKind {
      * Returns whether inode numbers are stable, so that they distinguish a file from its copy; false for unknown types.
      */
     public boolean hasLastingInodes() {
-        return WITH_LASTING_INODES.contains(type);
+        return WITH_STABLE_INODES.contains(type);
     }
 }

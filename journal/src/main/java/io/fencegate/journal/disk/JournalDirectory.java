@@ -249,8 +249,8 @@ public final class JournalDirectory {
                 Files.setPosixFilePermissions(root, permissions);
             }
         }
-        for (final Path made : missing) {
-            sync(made.getParent());
+        for (final Path created : missing) {
+            sync(created.getParent());
         }
     }
 

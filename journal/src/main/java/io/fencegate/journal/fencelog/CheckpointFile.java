@@ -31,7 +31,7 @@ import java.nio.file.attribute.PosixFilePermissions;
  */
 final class CheckpointFile implements AutoCloseable {
     /** A temporary file is private to its owner by default, but every reader of the journal needs its checkpoints. */
-    private static final FileAttribute<?> AS_OTHERS =
+    private static final FileAttribute<?> DEFAULT_PERMISSIONS =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw-rw-"));
 
     private static final int BATCH_LENGTH = 64 << 10;
@@ -50,7 +50,7 @@ final class CheckpointFile implements AutoCloseable {
     static CheckpointFile open(final Path path) throws IOException {
         final CheckpointFile file = new CheckpointFile(FileWindow.open(path));
         try {
-            file.readBeginning();
+            file.readHeader();
             return file;
         } catch (final RuntimeException e) {
             file.close();
@@ -75,7 +75,7 @@ final class CheckpointFile implements AutoCloseable {
         }
     }
 
-    private void readBeginning() {
+    private void readHeader() {
         final int index = window.find(HEADER_OFFSET);
         final MessageHeaderDecoder header = window.headerAt(HEADER_OFFSET);
         if (header.schemaId() != CheckpointDecoder.SCHEMA_ID || header.templateId() != CheckpointDecoder.TEMPLATE_ID) {
@@ -85,20 +85,20 @@ final class CheckpointFile implements AutoCloseable {
             throw new JournalCorruptException(
                     window.file(), HEADER_OFFSET, "checksum mismatch in the checkpoint header");
         }
-        final CheckpointDecoder begins = new CheckpointDecoder()
+        final CheckpointDecoder decoder = new CheckpointDecoder()
                 .wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
-        FenceLogDescriptor.checkFormat(window.file(), begins.format(), header.version());
-        journalId = begins.journalId();
+        FenceLogDescriptor.checkFormat(window.file(), decoder.format(), header.version());
+        journalId = decoder.journalId();
         checkpoint = new Checkpoint(
-                begins.generationLast(),
-                begins.generation(),
-                begins.position(),
-                begins.locator(),
-                (int) begins.crc(),
-                begins.syncedPosition(),
-                begins.entryOffset(),
-                begins.floor(),
-                begins.resources());
+                decoder.generationLast(),
+                decoder.generation(),
+                decoder.position(),
+                decoder.locator(),
+                (int) decoder.crc(),
+                decoder.syncedPosition(),
+                decoder.entryOffset(),
+                decoder.floor(),
+                decoder.resources());
         offset = align(header.length());
     }
 
@@ -150,17 +150,17 @@ final class CheckpointFile implements AutoCloseable {
      * Writes and syncs a checkpoint in a temporary file beside {@code path}. Returns that file, for the caller to
      * rename.
      */
-    static Path write(final Path path, final long journalId, final Checkpoint checkpoint, final FenceLedger ledger)
+    static Path write(final Path path, final long journalId, final Checkpoint checkpoint, final FenceLedger table)
             throws IOException {
         // The name must be unique, because a command and a gateway may each be writing a checkpoint.
-        final Path fresh = Files.createTempFile(path.getParent(), path.getFileName() + "-", ".new", AS_OTHERS);
-        try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+        final Path temporary = Files.createTempFile(path.getParent(), path.getFileName() + "-", ".new", DEFAULT_PERMISSIONS);
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             final EntryEncoder encoder = new EntryEncoder();
             final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH_LENGTH);
             final FenceState resource = new FenceState();
             batch.put(encoder.checkpoint(journalId, checkpoint));
-            for (int handle = 0; handle < ledger.size(); handle++) {
-                final ByteBuffer encoded = encoder.resource(ledger.read(handle, resource));
+            for (int handle = 0; handle < table.size(); handle++) {
+                final ByteBuffer encoded = encoder.resource(table.read(handle, resource));
                 if (encoded.remaining() > batch.remaining()) {
                     flush(batch, channel);
                 }
@@ -169,10 +169,10 @@ final class CheckpointFile implements AutoCloseable {
             flush(batch, channel);
             channel.force(true);
         } catch (final IOException e) {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
             throw e;
         }
-        return fresh;
+        return temporary;
     }
 
     private static void flush(final ByteBuffer batch, final FileChannel channel) throws IOException {

@@ -34,13 +34,13 @@ final class CheckpointReplacement implements CheckpointSteps {
     }
 
     @Override
-    public void put(final long fenceLog, final Checkpoint checkpoint, final FenceLedger ledger) {
+    public void put(final long fenceLog, final Checkpoint checkpoint, final FenceLedger table) {
         try {
-            final Path fresh = CheckpointFile.write(directory.checkpoint(fenceLog), journalId, checkpoint, ledger);
+            final Path temporary = CheckpointFile.write(directory.checkpoint(fenceLog), journalId, checkpoint, table);
             try {
-                replaceBy(fresh, directory.checkpoint(fenceLog), checkpoint.position());
+                install(temporary, directory.checkpoint(fenceLog), checkpoint.position());
             } finally {
-                Files.deleteIfExists(fresh);
+                Files.deleteIfExists(temporary);
             }
             JournalDirectory.sync(directory.root());
         } catch (final IOException e) {
@@ -52,7 +52,7 @@ final class CheckpointReplacement implements CheckpointSteps {
      * Checks and renames under a lock. Otherwise a delayed writer could overwrite a newer checkpoint with an older one,
      * whose records retention may have removed.
      */
-    private void replaceBy(final Path fresh, final Path path, final long position) throws IOException {
+    private void install(final Path temporary, final Path path, final long position) throws IOException {
         // A file lock belongs to the whole process, so it does not exclude other threads.
         synchronized (CheckpointReplacement.class) {
             try (FileChannel channel =
@@ -61,7 +61,7 @@ final class CheckpointReplacement implements CheckpointSteps {
                 if (isOvertaken(position)) {
                     throw new IOException("a newer checkpoint was written concurrently");
                 }
-                Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

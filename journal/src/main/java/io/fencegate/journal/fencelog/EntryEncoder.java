@@ -37,7 +37,7 @@ final class EntryEncoder {
     private final FenceEntryEncoder fence = new FenceEntryEncoder();
     private final ReclaimEntryEncoder reclaim = new ReclaimEntryEncoder();
     private final SyncedPositionEncoder synced = new SyncedPositionEncoder();
-    private final CheckpointEncoder begins = new CheckpointEncoder();
+    private final CheckpointEncoder checkpointHeader = new CheckpointEncoder();
     private final ResourceEntryEncoder entry = new ResourceEntryEncoder();
     private long fileOffset;
     private long syncedOffset;
@@ -91,7 +91,7 @@ final class EntryEncoder {
 
     ByteBuffer checkpoint(final long journalId, final Checkpoint checkpoint) {
         clear();
-        begins.wrapAndApplyHeader(buffer, 0, header)
+        checkpointHeader.wrapAndApplyHeader(buffer, 0, header)
                 .journalId(journalId)
                 .generationLast(checkpoint.generationLast())
                 .generation(checkpoint.generation())
@@ -104,7 +104,7 @@ final class EntryEncoder {
                 .resources(checkpoint.resources())
                 .format(JournalLimits.FORMAT_VERSION)
                 .putMagic(CHECKPOINT_MAGIC, 0);
-        return finish(begins.limit());
+        return finish(checkpointHeader.limit());
     }
 
     ByteBuffer resource(final FenceState resource) {

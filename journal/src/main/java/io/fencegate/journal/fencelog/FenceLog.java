@@ -44,8 +44,8 @@ public final class FenceLog implements AutoCloseable {
     private long slotCount;
     private long syncedPosition;
     private volatile boolean diskFull;
-    private long triedNs;
-    private volatile boolean broken;
+    private long lastAttemptNs;
+    private volatile boolean isFailed;
     private volatile LogFile next;
     private volatile long fileNumber;
     private volatile long appendedOffset;
@@ -68,7 +68,7 @@ public final class FenceLog implements AutoCloseable {
      * either the old or the new files apply, complete and synced.
      *
      * @param checkpoint the checkpoint that covers all older files
-     * @param ledger the checkpoint's resources
+     * @param table the checkpoint's resources
      * @param fileLength the size of each log file in bytes
      * @return the log, ready for appends
      * @throws UncheckedIOException if a file cannot be written
@@ -77,7 +77,7 @@ public final class FenceLog implements AutoCloseable {
             final JournalDirectory directory,
             final long journalId,
             final Checkpoint checkpoint,
-            final FenceLedger ledger,
+            final FenceLedger table,
             final int fileLength) {
         LogFile file = null;
         try {
@@ -85,9 +85,9 @@ public final class FenceLog implements AutoCloseable {
             final long number = numberNext(directory);
             // Until the new checkpoint is written, this is an empty preallocated file after the old one, which changes
             // nothing.
-            file = LogFile.make(directory, number, journalId, fileLength);
+            file = LogFile.create(directory, number, journalId, fileLength);
             final CheckpointReplacement replacement = new CheckpointReplacement(directory, journalId, number);
-            replacement.put(number, checkpoint, ledger);
+            replacement.put(number, checkpoint, table);
             replacement.removeBelow(number);
             final FenceLog log = new FenceLog(directory, journalId, file, checkpoint);
             log.writeSlot();
@@ -105,7 +105,7 @@ public final class FenceLog implements AutoCloseable {
     private static long numberNext(final JournalDirectory directory) throws IOException {
         while (true) {
             try {
-                return numberBehindUsed(directory);
+                return numberAfterUsed(directory);
             } catch (final NoSuchFileException removed) {
                 LOGGER.info("a concurrent checkpoint removed a file; retrying: file={}", removed.getFile());
             }
@@ -116,7 +116,7 @@ public final class FenceLog implements AutoCloseable {
      * Returns the number after the last file in use. Unused files are overwritten, or each interrupted start would add
      * one.
      */
-    private static long numberBehindUsed(final JournalDirectory directory) throws IOException {
+    private static long numberAfterUsed(final JournalDirectory directory) throws IOException {
         final long checkpoint = directory.checkpointLast();
         long last = checkpoint;
         for (final long number : directory.fenceLogs()) {
@@ -146,18 +146,18 @@ public final class FenceLog implements AutoCloseable {
             final DirectBuffer nameBuffer,
             final int nameOffset,
             final int nameLength) {
-        return write(next().fence(handle, token, clientId, seal, nameBuffer, nameOffset, nameLength));
+        return write(nextEncoder().fence(handle, token, clientId, seal, nameBuffer, nameOffset, nameLength));
     }
 
     /** Appends a reclaimed fence, and returns the offset after the entry. Event loop thread only. */
     public long appendReclaim(final int handle, final long token) {
-        return write(next().reclaim(handle, token));
+        return write(nextEncoder().reclaim(handle, token));
     }
 
-    private EntryEncoder next() {
-        checkNotBroken();
-        if (!fitsHere()) {
-            goOnInNextFile();
+    private EntryEncoder nextEncoder() {
+        checkNotFailed();
+        if (!fitsInCurrentFile()) {
+            switchToNextFile();
         }
         return entryEncoder.at(appendedOffset, syncedOffset);
     }
@@ -170,15 +170,15 @@ public final class FenceLog implements AutoCloseable {
             appendedOffset = offset + length;
             return offset + length;
         } catch (final IOException e) {
-            throw broken("append", e);
+            throw fail("append", e);
         }
     }
 
-    private boolean fitsHere() {
+    private boolean fitsInCurrentFile() {
         return appendingOffset + FenceLogDescriptor.align(JournalLimits.ENTRY_LENGTH_MAX) <= fileLength;
     }
 
-    private void goOnInNextFile() {
+    private void switchToNextFile() {
         final LogFile following = next;
         if (following == null) {
             throw new IllegalStateException(
@@ -192,7 +192,7 @@ public final class FenceLog implements AutoCloseable {
 
     /** Returns whether the longest entry fits in the preallocated space. Event loop thread only. */
     public boolean hasRoom() {
-        return fitsHere() || next != null;
+        return fitsInCurrentFile() || next != null;
     }
 
     /**
@@ -205,8 +205,8 @@ public final class FenceLog implements AutoCloseable {
             return Integer.MAX_VALUE;
         }
         final int entryLength = (int) FenceLogDescriptor.align(JournalLimits.ENTRY_LENGTH_MAX);
-        final int here = (int) (fileLength - appendingOffset) / entryLength;
-        return next == null ? here : here + (fileLength - ENTRIES_OFFSET) / entryLength;
+        final int inCurrentFile = (int) (fileLength - appendingOffset) / entryLength;
+        return next == null ? inCurrentFile : inCurrentFile + (fileLength - ENTRIES_OFFSET) / entryLength;
     }
 
     /** Returns the offset after the last entry. Any thread. */
@@ -221,7 +221,7 @@ public final class FenceLog implements AutoCloseable {
      * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public long sync() {
-        checkNotBroken();
+        checkNotFailed();
         final long appended = appendedOffset;
         if (appended > syncedOffset) {
             try {
@@ -229,7 +229,7 @@ public final class FenceLog implements AutoCloseable {
                 syncedOffset = appended;
                 writeSlot();
             } catch (final IOException e) {
-                throw broken("sync", e);
+                throw fail("sync", e);
             }
         }
         return appended;
@@ -240,12 +240,12 @@ public final class FenceLog implements AutoCloseable {
         // event loop appends to a file until it links the successor, so the file must be synced after the link is seen.
         for (LogFile following = syncing.successor(); following != null; following = syncing.successor()) {
             syncing.sync();
-            goOnSyncing(following);
+            advanceSyncingFile(following);
         }
         syncing.sync();
     }
 
-    private synchronized void goOnSyncing(final LogFile following) throws IOException {
+    private synchronized void advanceSyncingFile(final LogFile following) throws IOException {
         syncing.close();
         syncing = following;
         fileNumber = following.number();
@@ -262,15 +262,15 @@ public final class FenceLog implements AutoCloseable {
      * loss. Any thread except the event loop.
      */
     public void positionSynced(final long position) {
-        checkNotBroken();
+        checkNotFailed();
         try {
-            mark(position);
+            storeSyncedPosition(position);
         } catch (final IOException e) {
-            throw broken("mark", e);
+            throw fail("mark", e);
         }
     }
 
-    private synchronized void mark(final long position) throws IOException {
+    private synchronized void storeSyncedPosition(final long position) throws IOException {
         syncedPosition = Math.max(syncedPosition, position);
         writeSlot();
     }
@@ -285,12 +285,12 @@ public final class FenceLog implements AutoCloseable {
      * @return the work count
      */
     public int keepReserve(final long nowNs) {
-        if (next != null || broken || diskFull && nowNs - triedNs < RETRY_INTERVAL_NS) {
+        if (next != null || isFailed || diskFull && nowNs - lastAttemptNs < RETRY_INTERVAL_NS) {
             return 0;
         }
-        triedNs = nowNs;
+        lastAttemptNs = nowNs;
         try {
-            next = LogFile.make(directory, lastNumber() + 1, journalId, fileLength);
+            next = LogFile.create(directory, lastNumber() + 1, journalId, fileLength);
             diskFull = false;
             return 1;
         } catch (final IOException e) {
@@ -321,28 +321,28 @@ public final class FenceLog implements AutoCloseable {
         return fileNumber;
     }
 
-    private void checkNotBroken() {
-        if (broken) {
+    private void checkNotFailed() {
+        if (isFailed) {
             throw new IllegalStateException(
                     "fence log is unusable after an earlier I/O error: directory=" + directory.root());
         }
     }
 
-    private UncheckedIOException broken(final String what, final IOException e) {
-        broken = true;
-        return new UncheckedIOException("fence log I/O failed: directory=" + directory.root() + " failed=" + what, e);
+    private UncheckedIOException fail(final String operation, final IOException e) {
+        isFailed = true;
+        return new UncheckedIOException("fence log I/O failed: directory=" + directory.root() + " failed=" + operation, e);
     }
 
     /** Syncs the remaining entries and closes the files. Call it after all agents have stopped. */
     @Override
     public void close() {
         try {
-            if (!broken) {
+            if (!isFailed) {
                 sync();
                 syncing.sync();
             }
         } catch (final IOException e) {
-            throw broken("close", e);
+            throw fail("close", e);
         } finally {
             for (LogFile file = syncing; file != null; file = file.successor()) {
                 CloseHelper.quietClose(file);

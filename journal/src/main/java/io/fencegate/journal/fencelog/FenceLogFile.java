@@ -30,11 +30,11 @@ final class FenceLogFile implements AutoCloseable {
     private final FenceEntryDecoder fence = new FenceEntryDecoder();
     private final ReclaimEntryDecoder reclaim = new ReclaimEntryDecoder();
     private long offset = ENTRIES_OFFSET;
-    private boolean behindDefect;
+    private boolean isAfterDefect;
     private long journalId;
     private long syncedPosition;
     private long syncedOffset;
-    private long slots;
+    private long slotCount;
 
     private FenceLogFile(final FileWindow window) {
         this.window = window;
@@ -56,7 +56,7 @@ final class FenceLogFile implements AutoCloseable {
     /** Returns whether a slot or an entry was written since the file was created. */
     static boolean isUsed(final Path path) throws IOException {
         try (FenceLogFile file = open(path)) {
-            return file.slots > 0 || file.next(0, new EntryView());
+            return file.slotCount > 0 || file.next(0, new EntryView());
         }
     }
 
@@ -88,7 +88,7 @@ final class FenceLogFile implements AutoCloseable {
             slot.wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
             if (slot.count() > countHighest) {
                 countHighest = slot.count();
-                slots = slot.count();
+                slotCount = slot.count();
                 syncedPosition = slot.position();
                 syncedOffset = slot.fileOffset();
             }
@@ -101,27 +101,27 @@ final class FenceLogFile implements AutoCloseable {
     /**
      * Reads the next entry, or a defect, into {@code entry}.
      *
-     * @param begin the offset of this file's first entry, counted across all files
+     * @param start the offset of this file's first entry, counted across all files
      * @return false if only preallocated space follows
      */
-    boolean next(final long begin, final EntryView entry) {
+    boolean next(final long start, final EntryView entry) {
         while (offset < window.length()) {
-            if (read(begin, entry)) {
+            if (read(start, entry)) {
                 return true;
             }
-            if (!behindDefect) {
+            if (!isAfterDefect) {
                 final long used = window.firstNonZero(offset);
                 if (used == window.length()) {
                     return false;
                 }
                 // A running gateway may have written this entry after the window was read, so read it again.
-                window.forget();
-                if (read(begin, entry)) {
+                window.invalidate();
+                if (read(start, entry)) {
                     return true;
                 }
-                behindDefect = true;
+                isAfterDefect = true;
                 entry.defect(
-                        begin + offset - ENTRIES_OFFSET, "entry is damaged: first non-zero byte at offset=" + used);
+                        start + offset - ENTRIES_OFFSET, "entry is damaged: first non-zero byte at offset=" + used);
                 offset += JournalLimits.ENTRY_ALIGNMENT;
                 return true;
             }
@@ -130,20 +130,20 @@ final class FenceLogFile implements AutoCloseable {
         return false;
     }
 
-    private boolean read(final long begin, final EntryView entry) {
+    private boolean read(final long start, final EntryView entry) {
         final int index = window.find(offset);
-        if (index < 0 || !decode(index, begin, entry)) {
+        if (index < 0 || !decode(index, start, entry)) {
             return false;
         }
-        behindDefect = false;
+        isAfterDefect = false;
         offset = align(offset + window.header().length());
         return true;
     }
 
-    private boolean decode(final int index, final long begin, final EntryView entry) {
+    private boolean decode(final int index, final long start, final EntryView entry) {
         final MessageHeaderDecoder header = window.header();
         if (header.templateId() == ReclaimEntryDecoder.TEMPLATE_ID) {
-            return decodeReclaim(index, begin, entry);
+            return decodeReclaim(index, start, entry);
         }
         if (header.templateId() != FenceEntryDecoder.TEMPLATE_ID) {
             return false;
@@ -155,7 +155,7 @@ final class FenceLogFile implements AutoCloseable {
         if (nameLength < WireLimits.NAME_LENGTH_MIN || nameOffset + nameLength > index + header.length()) {
             return false;
         }
-        final long found = begin + offset - ENTRIES_OFFSET;
+        final long found = start + offset - ENTRIES_OFFSET;
         entry.fence(
                         fence.handle(),
                         fence.token(),
@@ -172,13 +172,13 @@ final class FenceLogFile implements AutoCloseable {
         return true;
     }
 
-    private boolean decodeReclaim(final int index, final long begin, final EntryView entry) {
+    private boolean decodeReclaim(final int index, final long start, final EntryView entry) {
         final MessageHeaderDecoder header = window.header();
         if (header.length() < JournalLimits.HEADER_LENGTH + ReclaimEntryDecoder.BLOCK_LENGTH) {
             return false;
         }
         reclaim.wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
-        final long found = begin + offset - ENTRIES_OFFSET;
+        final long found = start + offset - ENTRIES_OFFSET;
         entry.reclaim(reclaim.handle(), reclaim.token())
                 .found(
                         found,
@@ -197,8 +197,8 @@ final class FenceLogFile implements AutoCloseable {
     }
 
     /** Returns the highest slot count: the number of slot writes since start-up, including those to earlier files. */
-    long slots() {
-        return slots;
+    long slotCount() {
+        return slotCount;
     }
 
     long syncedPosition() {

@@ -26,9 +26,9 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     private final CheckpointFile checkpoint;
     private final List<FenceLogFile> files;
     private int index;
-    private long fileBegin;
+    private long fileStartOffset;
     private long endOffset;
-    private boolean behindDefect;
+    private boolean isAfterDefect;
     private String file;
 
     private FenceLogFiles(
@@ -41,8 +41,8 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
         this.checkpoint = checkpoint;
         this.files = files;
         file = checkpoint.file();
-        fileBegin = checkpoint.checkpoint().entryOffset();
-        endOffset = fileBegin;
+        fileStartOffset = checkpoint.checkpoint().entryOffset();
+        endOffset = fileStartOffset;
     }
 
     /**
@@ -131,19 +131,19 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     public boolean next(final EntryView entry) {
         while (index < files.size()) {
             final FenceLogFile log = files.get(index);
-            if (!behindDefect) {
+            if (!isAfterDefect) {
                 file = log.file();
             }
-            if (log.next(fileBegin, entry)) {
+            if (log.next(fileStartOffset, entry)) {
                 if (entry.kind() == EntryView.Kind.DEFECT) {
-                    behindDefect = true;
+                    isAfterDefect = true;
                 } else {
                     endOffset = entry.endOffset();
                 }
                 return true;
             }
             index++;
-            fileBegin = endOffset;
+            fileStartOffset = endOffset;
         }
         return false;
     }

@@ -68,7 +68,7 @@ final class FileWindow implements AutoCloseable {
 
     /** Loads the message at a file offset. Returns its index in the buffer, or -1 if there is no intact message. */
     int find(final long offset) {
-        final int index = bring(offset, JournalLimits.HEADER_LENGTH);
+        final int index = load(offset, JournalLimits.HEADER_LENGTH);
         if (index < 0) {
             return -1;
         }
@@ -79,22 +79,22 @@ final class FileWindow implements AutoCloseable {
                 || header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
             return -1;
         }
-        final int whole = bring(offset, (int) length);
-        if (whole < 0) {
+        final int messageIndex = load(offset, (int) length);
+        if (messageIndex < 0) {
             return -1;
         }
-        header.wrap(buffer, whole);
-        return (int) header.crc() == checksum(buffer.addressOffset(), whole, (int) length) ? whole : -1;
+        header.wrap(buffer, messageIndex);
+        return (int) header.crc() == checksum(buffer.addressOffset(), messageIndex, (int) length) ? messageIndex : -1;
     }
 
     /** Discards the buffered bytes, so that the next read sees what a gateway has written since. */
-    void forget() {
+    void invalidate() {
         windowLength = 0;
     }
 
     /** Loads the header at a file offset, without validating it. */
     MessageHeaderDecoder headerAt(final long offset) {
-        return header.wrap(buffer, Math.max(bring(offset, JournalLimits.HEADER_LENGTH), 0));
+        return header.wrap(buffer, Math.max(load(offset, JournalLimits.HEADER_LENGTH), 0));
     }
 
     /**
@@ -103,7 +103,7 @@ final class FileWindow implements AutoCloseable {
     long firstNonZero(final long from) {
         long offset = from;
         while (offset < fileLength) {
-            final int index = bring(offset, 1);
+            final int index = load(offset, 1);
             if (index < 0) {
                 return fileLength;
             }
@@ -121,7 +121,7 @@ final class FileWindow implements AutoCloseable {
         return fileLength;
     }
 
-    private int bring(final long offset, final int length) {
+    private int load(final long offset, final int length) {
         if (offset < windowOffset || offset + length > windowOffset + windowLength) {
             fill(offset);
         }

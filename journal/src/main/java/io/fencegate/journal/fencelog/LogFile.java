@@ -34,23 +34,23 @@ class LogFile implements AutoCloseable {
     }
 
     /** Creates an empty file atomically: after a crash it is either absent, or complete and synced. */
-    static LogFile make(final JournalDirectory directory, final long number, final long journalId, final int length)
+    static LogFile create(final JournalDirectory directory, final long number, final long journalId, final int length)
             throws IOException {
         final Path path = directory.fenceLog(number);
-        final Path fresh = JournalDirectory.fresh(path);
-        Files.deleteIfExists(fresh);
+        final Path temporary = JournalDirectory.fresh(path);
+        Files.deleteIfExists(temporary);
         final FileChannel channel = FileChannel.open(
-                fresh, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
-            FileSpace.disableCopyOnWrite(fresh);
+            FileSpace.disableCopyOnWrite(temporary);
             final LogFile file = new LogFile(number, length, channel);
             file.fill(journalId);
-            Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
             JournalDirectory.sync(directory.root());
             return file;
         } catch (final IOException e) {
             channel.close();
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
             throw e;
         }
     }

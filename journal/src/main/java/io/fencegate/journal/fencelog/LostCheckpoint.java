@@ -39,9 +39,9 @@ public record LostCheckpoint(
         }
         long slots = 0;
         long synced = 0;
-        for (final long behind : directory.fenceLogs()) {
-            try (FenceLogFile file = FenceLogFile.open(directory.fenceLog(behind))) {
-                slots = Math.max(slots, behind < number ? 0 : file.slots());
+        for (final long logNumber : directory.fenceLogs()) {
+            try (FenceLogFile file = FenceLogFile.open(directory.fenceLog(logNumber))) {
+                slots = Math.max(slots, logNumber < number ? 0 : file.slotCount());
                 synced = Math.max(synced, file.syncedPosition());
             } catch (final JournalCorruptException | JournalForeignException alsoDamaged) {
                 return null;

@@ -57,18 +57,18 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
     /**
      * Moves the start of history forward and syncs it. Earlier segments may be removed once this returns.
      *
-     * @param begin the point after which history is retained
-     * @param ledger every resource's state at that point
+     * @param start the point after which history is retained
+     * @param table every resource's state at that point
      * @throws UncheckedIOException if the file cannot be written; the previous one then still applies
      */
     public static void write(
-            final JournalDirectory directory, final long journalId, final Checkpoint begin, final FenceLedger ledger) {
+            final JournalDirectory directory, final long journalId, final Checkpoint start, final FenceLedger table) {
         try {
-            final Path path = directory.trimmed(begin.position());
-            Files.move(CheckpointFile.write(path, journalId, begin, ledger), path, StandardCopyOption.ATOMIC_MOVE);
+            final Path path = directory.trimmed(start.position());
+            Files.move(CheckpointFile.write(path, journalId, start, table), path, StandardCopyOption.ATOMIC_MOVE);
             JournalDirectory.sync(directory.root());
             for (final long older : directory.trimmed()) {
-                if (older < begin.position()) {
+                if (older < start.position()) {
                     Files.deleteIfExists(directory.trimmed(older));
                 }
             }

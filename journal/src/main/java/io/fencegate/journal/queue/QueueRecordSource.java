@@ -39,7 +39,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private final long journalId;
     private final boolean live;
     private final NanoClock clock;
-    private final SegmentAhead ahead;
+    private final SegmentAhead nextSegment;
     private final Map<Long, ReadEnd> readEnds = new HashMap<>();
     private NavigableSet<Long> generations;
     private long generation;
@@ -49,7 +49,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private int endSegment;
     private long endOffset;
     private long endPosition;
-    private long generationsLookedNs;
+    private long generationsListedNs;
 
     /**
      * Lists the generations without opening any.
@@ -68,9 +68,9 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         this.clock = clock;
         this.journalId = journalId;
         this.live = live;
-        ahead = new SegmentAhead(directory, journalId, live, clock);
+        nextSegment = new SegmentAhead(directory, journalId, live, clock);
         generations = new TreeSet<>(directory.generations());
-        generationsLookedNs = clock.nanoTime() - SegmentAhead.LOOK_INTERVAL_NS;
+        generationsListedNs = clock.nanoTime() - SegmentAhead.CHECK_INTERVAL_NS;
         file = directory.root();
     }
 
@@ -101,11 +101,11 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         endSegment = segment;
         endPosition = checkpoint.position();
         if (record.isIntact()) {
-            current.moveBehind(offset);
+            current.seekAfter(offset);
             endOffset = current.offset();
         } else {
             // The damaged record's length cannot be trusted, so search for the next record.
-            current.moveTo(offsetOf(checkpoint.position() + 1, offset));
+            current.seek(offsetOf(checkpoint.position() + 1, offset));
             endOffset = offset;
         }
     }
@@ -129,13 +129,13 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         if (following == null) {
             // A generation found now is entered on the next call, so that records appended to this one meanwhile are
             // read first.
-            if (live && clock.nanoTime() - generationsLookedNs >= SegmentAhead.LOOK_INTERVAL_NS) {
-                generationsLookedNs = clock.nanoTime();
+            if (live && clock.nanoTime() - generationsListedNs >= SegmentAhead.CHECK_INTERVAL_NS) {
+                generationsListedNs = clock.nanoTime();
                 generations = new TreeSet<>(directory.generations());
             }
             return false;
         }
-        noteReadEnd();
+        saveReadEnd();
         close();
         generation = following;
         file = directory.generation(generation);
@@ -167,13 +167,13 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
             while (current == null || !readCurrent(record)) {
                 // A segment has ended only once the next one has records. Read it once more then, for records appended
                 // in between.
-                if (!ahead.isBegun(generation, segment, endPosition)) {
+                if (!nextSegment.hasRecords(generation, segment, endPosition)) {
                     return false;
                 }
                 if (current != null && readCurrent(record)) {
                     return true;
                 }
-                goOn();
+                switchToNextSegment();
             }
             return true;
         } catch (final IOException e) {
@@ -194,14 +194,14 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         return true;
     }
 
-    private void goOn() {
+    private void switchToNextSegment() {
         CloseHelper.close(current);
-        segment = ahead.number();
-        current = ahead.take();
+        segment = nextSegment.number();
+        current = nextSegment.take();
         file = directory.segmentFile(generation, segment);
     }
 
-    private void noteReadEnd() {
+    private void saveReadEnd() {
         if (endPosition > 0) {
             readEnds.put(generation, new ReadEnd(endSegment, endOffset, endPosition));
         }
@@ -209,7 +209,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
 
     @Override
     public void salvage(final long searched, final RecordHandler handler) {
-        noteReadEnd();
+        saveReadEnd();
         final ReadEnd readEnd = readEnds.getOrDefault(searched, NOTHING_READ);
         if (live && searched == generation && isBeingAppended(readEnd)) {
             return;
@@ -228,9 +228,9 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     }
 
     private boolean hasNext() {
-        ahead.lookAnew();
+        nextSegment.forceNextCheck();
         try {
-            return current != null && current.isBegun() || ahead.isBegun(generation, segment, endPosition);
+            return current != null && current.hasRecords() || nextSegment.hasRecords(generation, segment, endPosition);
         } catch (final IOException e) {
             throw new UncheckedIOException("segment cannot be read: file=" + file, e);
         }
@@ -261,31 +261,31 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         final Path path = directory.segmentFile(searched, number);
         try (SegmentFile scanned = SegmentFile.forReads(path, new SegmentId(journalId, searched, number))) {
             // Without the header's salt no record can be verified, but a truncation still needs the range to copy.
-            final RecordHandler told = scanned.readHeader() ? handler : record -> {};
-            final long begin = number == readEnd.segment() ? readEnd.offset() : scanned.offset();
-            return new long[] {begin, new FrameScan(number, scanned.salt()).scan(path, begin, searched, told)};
+            final RecordHandler recordHandler = scanned.readHeader() ? handler : record -> {};
+            final long start = number == readEnd.segment() ? readEnd.offset() : scanned.offset();
+            return new long[] {start, new FrameScan(number, scanned.salt()).scan(path, start, searched, recordHandler)};
         }
     }
 
     /**
      * Finds the data that truncating a generation would remove.
      *
-     * @param cutGeneration a generation that has been read
+     * @param truncatedGeneration a generation that has been read
      * @param position the first position to remove
      * @return a range for each affected segment; empty if there is no such data
      */
-    public List<SegmentTail> tails(final long cutGeneration, final long position) throws IOException {
-        noteReadEnd();
-        final ReadEnd noted = readEnds.getOrDefault(cutGeneration, NOTHING_READ);
-        final ReadEnd readEnd = noted.position() < position ? noted : NOTHING_READ;
+    public List<SegmentTail> tails(final long truncatedGeneration, final long position) throws IOException {
+        saveReadEnd();
+        final ReadEnd saved = readEnds.getOrDefault(truncatedGeneration, NOTHING_READ);
+        final ReadEnd readEnd = saved.position() < position ? saved : NOTHING_READ;
         final List<SegmentTail> tails = new ArrayList<>();
-        for (final int number : directory.segments(cutGeneration)) {
-            if (number >= readEnd.segment() && Files.exists(directory.segmentFile(cutGeneration, number))) {
-                final long[] range = scanSegment(cutGeneration, number, readEnd, record -> {});
+        for (final int number : directory.segments(truncatedGeneration)) {
+            if (number >= readEnd.segment() && Files.exists(directory.segmentFile(truncatedGeneration, number))) {
+                final long[] range = scanSegment(truncatedGeneration, number, readEnd, record -> {});
                 if (range[1] > range[0]) {
-                    final String name = directory.generation(cutGeneration).getFileName() + "-from-" + position + "-"
-                            + directory.segment(cutGeneration, number).getFileName();
-                    tails.add(new SegmentTail(directory.segmentFile(cutGeneration, number), range[0], range[1], name));
+                    final String name = directory.generation(truncatedGeneration).getFileName() + "-from-" + position + "-"
+                            + directory.segment(truncatedGeneration, number).getFileName();
+                    tails.add(new SegmentTail(directory.segmentFile(truncatedGeneration, number), range[0], range[1], name));
                 }
             }
         }
@@ -301,14 +301,14 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     public void cutBehindLastRead(final long generationEnd) throws IOException {
         final ReadEnd last = new ReadEnd(endSegment, endOffset, endPosition);
         close();
-        for (final long younger : generations.subSet(generation, generationEnd)) {
-            for (final int number : directory.segments(younger)) {
-                if (younger > generation || number > last.segment()) {
-                    directory.deleteSegment(younger, number);
+        for (final long laterGeneration : generations.subSet(generation, generationEnd)) {
+            for (final int number : directory.segments(laterGeneration)) {
+                if (laterGeneration > generation || number > last.segment()) {
+                    directory.deleteSegment(laterGeneration, number);
                 }
             }
-            if (younger > generation) {
-                Files.deleteIfExists(directory.generation(younger));
+            if (laterGeneration > generation) {
+                Files.deleteIfExists(directory.generation(laterGeneration));
             }
         }
         truncate(directory.segmentFile(generation, last.segment()), last.offset());
@@ -336,7 +336,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(current, ahead);
+        CloseHelper.closeAll(current, nextSegment);
         current = null;
     }
 }

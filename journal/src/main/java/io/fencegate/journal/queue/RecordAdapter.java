@@ -41,8 +41,8 @@ public final class RecordAdapter {
     public RecordAdapter() {}
 
     /** Sets the salt of the segment whose records are decoded next. */
-    public void salt(final int ofSegment) {
-        salt = ofSegment;
+    public void salt(final int segmentSalt) {
+        salt = segmentSalt;
     }
 
     int salt() {
@@ -263,8 +263,8 @@ public final class RecordAdapter {
      * @return the CRC-32C of everything after the checksum field, XORed with the segment's salt
      */
     public static int checksum(final UnsafeBuffer buffer, final int offset, final int length, final int salt) {
-        final int begin = offset + JournalLimits.CHECKED_OFFSET;
-        return Crc32c.INSTANCE.compute(buffer.addressOffset(), begin, length - JournalLimits.CHECKED_OFFSET) ^ salt;
+        final int start = offset + JournalLimits.CHECKED_OFFSET;
+        return Crc32c.INSTANCE.compute(buffer.addressOffset(), start, length - JournalLimits.CHECKED_OFFSET) ^ salt;
     }
 
     /** Returns the block length of the current message in the version that its header names. */

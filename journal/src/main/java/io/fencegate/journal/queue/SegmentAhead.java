@@ -19,7 +19,7 @@ import org.agrona.concurrent.NanoClock;
  */
 final class SegmentAhead implements AutoCloseable {
     /** Followers poll continuously, and listing a directory allocates. */
-    static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final long REPLACED_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -32,8 +32,8 @@ final class SegmentAhead implements AutoCloseable {
     private Path path;
     private Object key;
     private int number;
-    private boolean hasLooked;
-    private long lookedNs;
+    private boolean hasChecked;
+    private long lastCheckNs;
 
     /** With {@code live}, a gateway may be appending. */
     SegmentAhead(final JournalDirectory directory, final long journalId, final boolean live, final NanoClock clock) {
@@ -47,12 +47,12 @@ final class SegmentAhead implements AutoCloseable {
     /**
      * Returns whether a later segment of the generation has records. {@code position} is that of the last record read.
      */
-    boolean isBegun(final long generation, final int segment, final long position) throws IOException {
+    boolean hasRecords(final long generation, final int segment, final long position) throws IOException {
         if (file != null) {
-            if (file.isBegun()) {
+            if (file.hasRecords()) {
                 return true;
             }
-            if (live && clock.nanoTime() - lookedNs < REPLACED_INTERVAL_NS) {
+            if (live && clock.nanoTime() - lastCheckNs < REPLACED_INTERVAL_NS) {
                 return false;
             }
             if (!isReplaced()) {
@@ -61,17 +61,17 @@ final class SegmentAhead implements AutoCloseable {
             }
             close();
         }
-        if (live && hasLooked && clock.nanoTime() - lookedNs < LOOK_INTERVAL_NS) {
+        if (live && hasChecked && clock.nanoTime() - lastCheckNs < CHECK_INTERVAL_NS) {
             return false;
         }
-        hasLooked = true;
-        lookedNs = clock.nanoTime();
+        hasChecked = true;
+        lastCheckNs = clock.nanoTime();
         final int following = numbers.after(generation, segment);
         if (following == SegmentNumbers.NONE) {
             return false;
         }
         open(generation, following);
-        return file != null && file.isBegun() || skipEmpty(generation, position);
+        return file != null && file.hasRecords() || skipEmpty(generation, position);
     }
 
     /**
@@ -91,7 +91,7 @@ final class SegmentAhead implements AutoCloseable {
         }
         close();
         open(generation, later);
-        return file != null && file.isBegun();
+        return file != null && file.hasRecords();
     }
 
     private void open(final long generation, final int found) throws IOException {
@@ -112,7 +112,7 @@ final class SegmentAhead implements AutoCloseable {
      * allocates.
      */
     private boolean isReplaced() throws IOException {
-        lookedNs = clock.nanoTime();
+        lastCheckNs = clock.nanoTime();
         return live && !Objects.equals(key, keyOf(path));
     }
 
@@ -125,8 +125,8 @@ final class SegmentAhead implements AutoCloseable {
     }
 
     /** Makes the next call check the directory, however recently the last one did. */
-    void lookAnew() {
-        hasLooked = false;
+    void forceNextCheck() {
+        hasChecked = false;
     }
 
     /** Returns the number of the next segment. */
@@ -138,7 +138,7 @@ final class SegmentAhead implements AutoCloseable {
     SegmentFile take() {
         final SegmentFile taken = file;
         file = null;
-        hasLooked = false;
+        hasChecked = false;
         return taken;
     }
 

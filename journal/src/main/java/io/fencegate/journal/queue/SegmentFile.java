@@ -73,12 +73,12 @@ final class SegmentFile implements AutoCloseable {
     }
 
     /** Seeks to the start of a document. */
-    void moveTo(final long documentOffset) {
+    void seek(final long documentOffset) {
         offset = documentOffset;
     }
 
     /** Seeks past the document that {@link #read} has just read at this offset. */
-    void moveBehind(final long documentOffset) {
+    void seekAfter(final long documentOffset) {
         offset = endOf(documentOffset, headerInWindow(documentOffset));
     }
 
@@ -105,7 +105,7 @@ final class SegmentFile implements AutoCloseable {
     }
 
     /** Returns whether the segment has a record, intact or not, or has an invalid header. */
-    boolean isBegun() throws IOException {
+    boolean hasRecords() throws IOException {
         return readHeader() && (headerDefect != null || nextDocument() != 0);
     }
 
@@ -116,7 +116,7 @@ final class SegmentFile implements AutoCloseable {
             return;
         }
         fill(documentOffset, READ_AHEAD_LENGTH);
-        final int header = holds(documentOffset, DOCUMENT_HEADER_LENGTH) ? headerInWindow(documentOffset) : 0;
+        final int header = windowContains(documentOffset, DOCUMENT_HEADER_LENGTH) ? headerInWindow(documentOffset) : 0;
         if (header == 0 || (header & (NOT_COMPLETE | META_DATA)) != 0) {
             record.defect("no record begins at offset=" + documentOffset);
         } else {
@@ -143,7 +143,7 @@ final class SegmentFile implements AutoCloseable {
             fill(from, HEADER_WINDOW_LENGTH + JournalLimits.SEGMENT_HEADER_LENGTH);
             for (int i = 0; i < Math.min(windowLength, HEADER_WINDOW_LENGTH); i += Integer.BYTES) {
                 if (SegmentHeader.isAt(window, i, windowLength - i)) {
-                    begin(i);
+                    applyHeader(i);
                     return false;
                 }
                 hasRecords |= RecordAdapter.isLikelyAt(window, i, windowLength - i);
@@ -152,7 +152,7 @@ final class SegmentFile implements AutoCloseable {
         return hasRecords;
     }
 
-    private void begin(final int headerOffset) {
+    private void applyHeader(final int headerOffset) {
         headerDefect = SegmentHeader.defectOf(window, headerOffset, id);
         adapter.salt(SegmentHeader.salt(window, headerOffset));
         offset = windowOffset + headerOffset + JournalLimits.SEGMENT_HEADER_LENGTH;
@@ -171,12 +171,12 @@ final class SegmentFile implements AutoCloseable {
     }
 
     private int headerAt(final long at) throws IOException {
-        if (holds(at, DOCUMENT_HEADER_LENGTH) && headerInWindow(at) > 0) {
+        if (windowContains(at, DOCUMENT_HEADER_LENGTH) && headerInWindow(at) > 0) {
             return headerInWindow(at);
         }
         // The window may have been read before the document was committed.
         fill(at);
-        return holds(at, DOCUMENT_HEADER_LENGTH) ? headerInWindow(at) : 0;
+        return windowContains(at, DOCUMENT_HEADER_LENGTH) ? headerInWindow(at) : 0;
     }
 
     private int headerInWindow(final long at) {
@@ -189,7 +189,7 @@ final class SegmentFile implements AutoCloseable {
             record.defect("document is too long for a record: length=" + length);
             return;
         }
-        if (holds(at, DOCUMENT_HEADER_LENGTH + (int) length)) {
+        if (windowContains(at, DOCUMENT_HEADER_LENGTH + (int) length)) {
             decodeInWindow(at, (int) length, record);
             if (record.isIntact()) {
                 return;
@@ -197,7 +197,7 @@ final class SegmentFile implements AutoCloseable {
         }
         // The window may end within the record, or have been read before the record was complete.
         fill(at);
-        if (holds(at, DOCUMENT_HEADER_LENGTH + (int) length)) {
+        if (windowContains(at, DOCUMENT_HEADER_LENGTH + (int) length)) {
             decodeInWindow(at, (int) length, record);
         } else {
             record.defect("document extends past the end of the file: offset=" + at + " length=" + length);
@@ -205,14 +205,14 @@ final class SegmentFile implements AutoCloseable {
     }
 
     private void decodeInWindow(final long at, final int documentLength, final RecordView record) {
-        final int begin = (int) (at - windowOffset) + DOCUMENT_HEADER_LENGTH;
-        final int length = adapter.decode(window, begin, documentLength, record);
+        final int start = (int) (at - windowOffset) + DOCUMENT_HEADER_LENGTH;
+        final int length = adapter.decode(window, start, documentLength, record);
         if (length > 0 && documentLength - length >= Integer.BYTES) {
             record.defect("document is longer than its record: document=" + documentLength + " record=" + length);
         }
     }
 
-    private boolean holds(final long at, final int length) {
+    private boolean windowContains(final long at, final int length) {
         return at >= windowOffset && at + length <= windowOffset + windowLength;
     }
 

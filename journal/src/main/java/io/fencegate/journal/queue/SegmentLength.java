@@ -76,10 +76,10 @@ public final class SegmentLength {
 
     private long lengthBefore(final FileChannel channel, final long unused) throws IOException {
         for (long end = unused; end > 0; end -= WINDOW_LENGTH) {
-            final long begin = Math.max(0, end - WINDOW_LENGTH);
-            final int used = usedIn(channel, begin, (int) (end - begin));
+            final long start = Math.max(0, end - WINDOW_LENGTH);
+            final int used = usedIn(channel, start, (int) (end - start));
             if (used > 0) {
-                return Math.min(channel.size(), documentsEnd(channel, begin + used) + TERMINATOR_LENGTH);
+                return Math.min(channel.size(), documentsEnd(channel, start + used) + TERMINATOR_LENGTH);
             }
         }
         return 0;
@@ -87,13 +87,13 @@ public final class SegmentLength {
 
     /** The last record may end in zeros of its own. A payload that looks like a record can only make the result higher. */
     private long documentsEnd(final FileChannel channel, final long nonZeroEnd) throws IOException {
-        final long begin = Math.max(0, nonZeroEnd + PAGE_LENGTH / 2 - WINDOW_LENGTH) & -Integer.BYTES;
-        final int filled = FileBytes.fill(bytes.clear(), channel, begin);
+        final long start = Math.max(0, nonZeroEnd + PAGE_LENGTH / 2 - WINDOW_LENGTH) & -Integer.BYTES;
+        final int filled = FileBytes.fill(bytes.clear(), channel, start);
         long end = nonZeroEnd;
         for (int i = Integer.BYTES; i < filled; i += Integer.BYTES) {
             if (RecordAdapter.isLikelyAt(window, i, filled - i) || SegmentHeader.isLikelyAt(window, i, filled - i)) {
                 final int length = window.getInt(i - Integer.BYTES, ByteOrder.LITTLE_ENDIAN);
-                end = Math.max(end, begin + i + Math.min(length, JournalLimits.RECORD_LENGTH_MAX + Integer.BYTES));
+                end = Math.max(end, start + i + Math.min(length, JournalLimits.RECORD_LENGTH_MAX + Integer.BYTES));
             }
         }
         return BitUtil.align(end, (long) Integer.BYTES);

@@ -52,7 +52,7 @@ public final class SegmentReads implements AutoCloseable {
             return false;
         } catch (final IOException e) {
             // Whatever the error was, the next read reopens the file.
-            forget(opened);
+            evict(opened);
             throw new UncheckedIOException("record cannot be read: generation=" + generation, e);
         }
         record.found(generation, locator);
@@ -61,7 +61,7 @@ public final class SegmentReads implements AutoCloseable {
 
     private Opened open(final long key, final Path path, final SegmentId id) throws IOException {
         if (order.size() == FILES_OPEN_MAX) {
-            forget(order.getFirst());
+            evict(order.getFirst());
         }
         final Opened opened = new Opened(key, path, SegmentFile.forReads(path, id));
         files.put(key, opened);
@@ -69,7 +69,7 @@ public final class SegmentReads implements AutoCloseable {
         return opened;
     }
 
-    private void forget(final Opened opened) {
+    private void evict(final Opened opened) {
         if (opened != null) {
             order.remove(opened);
             files.remove(opened.key());
@@ -81,7 +81,7 @@ public final class SegmentReads implements AutoCloseable {
     public void closeRemoved() {
         for (final Opened opened : List.copyOf(order)) {
             if (Files.notExists(opened.path())) {
-                forget(opened);
+                evict(opened);
             }
         }
     }

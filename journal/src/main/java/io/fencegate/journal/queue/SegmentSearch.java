@@ -16,19 +16,19 @@ import java.util.List;
 public final class SegmentSearch {
     private final JournalDirectory directory;
     private final long journalId;
-    private final Checkpoint begin;
+    private final Checkpoint start;
     private final RecordView record = new RecordView();
 
     /**
      * Creates a search without opening any files.
      *
      * @param journalId the journal to which every segment must belong
-     * @param begin the start of history, before which only isolated segments are retained
+     * @param start the start of history, before which only isolated segments are retained
      */
-    public SegmentSearch(final JournalDirectory directory, final long journalId, final Checkpoint begin) {
+    public SegmentSearch(final JournalDirectory directory, final long journalId, final Checkpoint start) {
         this.directory = directory;
         this.journalId = journalId;
-        this.begin = begin;
+        this.start = start;
     }
 
     /**
@@ -40,13 +40,13 @@ public final class SegmentSearch {
     public Checkpoint before(final long position) {
         final List<Long> generations = directory.generations();
         // Newest first, because an older generation's records are void from where a later one takes over.
-        for (int i = generations.size() - 1; i >= 0 && generations.get(i) >= begin.generation(); i--) {
+        for (int i = generations.size() - 1; i >= 0 && generations.get(i) >= start.generation(); i--) {
             final Checkpoint found = before(position, generations.get(i));
-            if (found.position() > begin.position()) {
+            if (found.position() > start.position()) {
                 return found;
             }
         }
-        return begin;
+        return start;
     }
 
     /** Returns the position of a segment's first record, or 0 if it is missing or damaged. */
@@ -63,7 +63,7 @@ public final class SegmentSearch {
     }
 
     private Checkpoint before(final long position, final long generation) {
-        final int first = generation == begin.generation() ? SegmentLocator.segment(begin.locator()) : 0;
+        final int first = generation == start.generation() ? SegmentLocator.segment(start.locator()) : 0;
         final List<Integer> segments = directory.segments(generation).stream()
                 .filter(number -> number >= first)
                 .toList();

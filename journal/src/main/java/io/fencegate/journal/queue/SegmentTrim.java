@@ -69,13 +69,13 @@ public final class SegmentTrim {
     private long usedEnd(final FileChannel channel) throws IOException {
         long end = channel.size();
         while (end > 0) {
-            final long begin = Math.max(0, end - WINDOW_LENGTH);
-            final int filled = FileBytes.fill(bytes.clear().limit((int) (end - begin)), channel, begin);
+            final long start = Math.max(0, end - WINDOW_LENGTH);
+            final int filled = FileBytes.fill(bytes.clear().limit((int) (end - start)), channel, start);
             final int used = FileBytes.usedIn(window, filled);
             if (used > 0) {
-                return begin + used;
+                return start + used;
             }
-            end = begin;
+            end = start;
         }
         return 0;
     }

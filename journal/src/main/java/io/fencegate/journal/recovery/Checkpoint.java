@@ -27,7 +27,7 @@ public record Checkpoint(
         long entryOffset,
         long floor,
         int resources) {
-    private static final long RECORDS_BEHIND_MIN = 500_000;
+    private static final long RECORDS_AFTER_MIN = 500_000;
 
     /** The checkpoint of an empty journal. */
     public static final Checkpoint NONE = new Checkpoint(0, 0, 0, 0, 0, 0, 0, 0, 0);
@@ -58,7 +58,7 @@ public record Checkpoint(
      * @return true if at least 500,000 synced records follow, and at least as many as there are resources
      */
     public boolean isOverdue(final long syncedPosition) {
-        return syncedPosition - position >= Math.max(RECORDS_BEHIND_MIN, resources);
+        return syncedPosition - position >= Math.max(RECORDS_AFTER_MIN, resources);
     }
 
     /** {@return whether a newer generation starts after this checkpoint's position} */

@@ -9,17 +9,17 @@ package io.fencegate.journal.recovery;
  */
 public final class CheckpointOrder {
     private final EntrySource fenceLog;
-    private final FenceLedger ledger;
+    private final FenceLedger table;
     private final Checkpoint before;
     private long fileNumber;
-    private long fileBegin;
+    private long fileStartOffset;
 
-    private CheckpointOrder(final EntrySource fenceLog, final FenceLedger ledger) {
+    private CheckpointOrder(final EntrySource fenceLog, final FenceLedger table) {
         this.fenceLog = fenceLog;
-        this.ledger = ledger;
+        this.table = table;
         before = fenceLog.checkpoint();
         fileNumber = fenceLog.fileNumber();
-        fileBegin = before.entryOffset();
+        fileStartOffset = before.entryOffset();
     }
 
     /**
@@ -27,7 +27,7 @@ public final class CheckpointOrder {
      *
      * @param fenceLog the checkpoint and fence log, still unread
      * @param records the journal's records, still unread
-     * @param ledger an empty table
+     * @param table an empty table
      * @param steps the file operations
      * @return the new checkpoint, or the previous one if no more records are synced
      * @throws JournalCorruptException if synced data is damaged; nothing is changed
@@ -37,15 +37,15 @@ public final class CheckpointOrder {
             final RecordSource records,
             final long journalId,
             final long syncedPosition,
-            final FenceLedger ledger,
+            final FenceLedger table,
             final CheckpointSteps steps) {
-        final CheckpointOrder order = new CheckpointOrder(fenceLog, ledger);
+        final CheckpointOrder order = new CheckpointOrder(fenceLog, table);
         if (syncedPosition <= order.before.position()) {
             return order.before;
         }
-        FenceLogReplay.restore(fenceLog, ledger);
+        FenceLogReplay.restore(fenceLog, table);
         final RecordChain chain = new RecordChain(records, journalId, order.before, syncedPosition);
-        JournalRecovery.replay(chain, records, ledger, syncedPosition);
+        JournalRecovery.replay(chain, records, table, syncedPosition);
         order.skipJournaledFiles();
         final Checkpoint after = new Checkpoint(
                 order.before.generationLast(),
@@ -54,10 +54,10 @@ public final class CheckpointOrder {
                 chain.locator(),
                 chain.crc(),
                 chain.syncedPosition(),
-                order.fileBegin,
-                ledger.floor(),
-                ledger.size());
-        steps.put(order.fileNumber, after, ledger);
+                order.fileStartOffset,
+                table.floor(),
+                table.size());
+        steps.put(order.fileNumber, after, table);
         steps.removeBelow(order.fileNumber);
         return after;
     }
@@ -68,7 +68,7 @@ public final class CheckpointOrder {
      * @param history every resource's state at the start of history, still unread
      * @param records the journal's records, still unread
      * @param entryOffset the offset of the first entry that the fence log still has
-     * @param ledger an empty table, which receives the resources
+     * @param table an empty table, which receives the resources
      * @throws JournalCorruptException if synced data is damaged
      */
     public static Checkpoint anew(
@@ -77,10 +77,10 @@ public final class CheckpointOrder {
             final long journalId,
             final long syncedPosition,
             final long entryOffset,
-            final FenceLedger ledger) {
-        FenceLogReplay.restore(history, ledger);
+            final FenceLedger table) {
+        FenceLogReplay.restore(history, table);
         final RecordChain chain = new RecordChain(records, journalId, history.checkpoint(), syncedPosition);
-        JournalRecovery.replay(chain, records, ledger, syncedPosition);
+        JournalRecovery.replay(chain, records, table, syncedPosition);
         return new Checkpoint(
                 chain.generation(),
                 chain.generation(),
@@ -89,8 +89,8 @@ public final class CheckpointOrder {
                 chain.crc(),
                 chain.syncedPosition(),
                 entryOffset,
-                ledger.floor(),
-                ledger.size());
+                table.floor(),
+                table.size());
     }
 
     /**
@@ -99,13 +99,13 @@ public final class CheckpointOrder {
      */
     private void skipJournaledFiles() {
         final EntryView entry = new EntryView();
-        long end = fileBegin;
+        long end = fileStartOffset;
         while (fenceLog.next(entry)) {
             if (fenceLog.fileNumber() != fileNumber) {
                 fileNumber = fenceLog.fileNumber();
-                fileBegin = end;
+                fileStartOffset = end;
             }
-            if (!ledger.holds(entry)) {
+            if (!table.holds(entry)) {
                 return;
             }
             end = entry.endOffset();

@@ -10,9 +10,9 @@ public interface CheckpointSteps {
      * applies.
      *
      * @param fenceLog the number of the first fence log file to replay after it
-     * @param ledger the checkpoint's resources
+     * @param table the checkpoint's resources
      */
-    void put(long fenceLog, Checkpoint checkpoint, FenceLedger ledger);
+    void put(long fenceLog, Checkpoint checkpoint, FenceLedger table);
 
     /** Removes the checkpoints and fence log files whose numbers are below {@code fenceLog}. */
     void removeBelow(long fenceLog);

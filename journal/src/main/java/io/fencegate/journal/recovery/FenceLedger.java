@@ -50,9 +50,9 @@ public final class FenceLedger implements AutoCloseable {
         if (resource.handle() != memory.size()) {
             return "checkpoint handles are not consecutive: handle=" + resource.handle() + " expected=" + memory.size();
         }
-        final String wrong = introduced(resource.handle(), resource.name());
-        if (wrong != null) {
-            return wrong;
+        final String violation = bindName(resource.handle(), resource.name());
+        if (violation != null) {
+            return violation;
         }
         final long slot = memory.slot(resource.handle());
         putReclaimed(slot, resource.reclaimedToken(), resource.isReclaimJournaled());
@@ -95,16 +95,16 @@ public final class FenceLedger implements AutoCloseable {
             logged = Math.max(logged, handle + 1);
             return null;
         }
-        final String wrong = checkRaised(handle, logged, LOGGED_TOKEN, entry.token(), entry.name());
-        if (wrong == null) {
+        final String violation = checkRaised(handle, logged, LOGGED_TOKEN, entry.token(), entry.name());
+        if (violation == null) {
             logged = Math.max(logged, handle + 1);
             final long slot = memory.slot(handle);
             UnsafeApi.putLong(slot + LOGGED_TOKEN, entry.token());
             UnsafeApi.putLong(slot + LOGGED_CLIENT_ID, entry.clientId());
             UnsafeApi.putLong(slot + LOGGED_SEAL, entry.seal());
-            return contradiction(handle, slot);
+            return checkSameGrant(handle, slot);
         }
-        return wrong;
+        return violation;
     }
 
     /**
@@ -116,14 +116,14 @@ public final class FenceLedger implements AutoCloseable {
         if (resource.isVacant()) {
             return null;
         }
-        final String wrong = introduced(handle, resource.name());
-        if (wrong != null) {
-            return wrong;
+        final String violation = bindName(handle, resource.name());
+        if (violation != null) {
+            return violation;
         }
         logged = Math.max(logged, handle + 1);
         final long slot = memory.slot(handle);
         putGrant(slot + LOGGED_TOKEN, slot + LOGGED_CLIENT_ID, slot + LOGGED_SEAL, resource);
-        return contradiction(handle, slot);
+        return checkSameGrant(handle, slot);
     }
 
     /**
@@ -177,7 +177,7 @@ public final class FenceLedger implements AutoCloseable {
         return isReclaimed(record.handle(), record.token()) && !isReclaimJournaled(memory.slot(record.handle()));
     }
 
-    private static String contradiction(final int handle, final long slot) {
+    private static String checkSameGrant(final int handle, final long slot) {
         final long token = UnsafeApi.getLong(slot + TOKEN);
         final boolean agree = token != UnsafeApi.getLong(slot + LOGGED_TOKEN)
                 || UnsafeApi.getLong(slot + CLIENT_ID) == UnsafeApi.getLong(slot + LOGGED_CLIENT_ID)
@@ -191,11 +191,11 @@ public final class FenceLedger implements AutoCloseable {
     /** Applies a record that a {@link RecordChain} has verified. Returns the violation, or null. */
     public String apply(final RecordView record) {
         return switch (record.kind()) {
-            case WRITE_ACCEPTED -> accepted(record);
-            case FENCE_RAISED -> raised(record);
+            case WRITE_ACCEPTED -> applyAccepted(record);
+            case FENCE_RAISED -> applyRaised(record);
             case FENCE_RECLAIMED -> reclaim(record.handle(), record.token(), true);
             case REQUEST_REFUSED -> record.handle() == RecordView.NO_HANDLE ? null : unknown(record.handle());
-            case GENERATION_STARTED -> floored(record.token());
+            case GENERATION_STARTED -> applyFloor(record.token());
             case DEFECT -> record.defect();
         };
     }
@@ -204,7 +204,7 @@ public final class FenceLedger implements AutoCloseable {
      * Applies the token floor of a checkpoint or a generation's start record; 0 means none. Returns the violation, or
      * null.
      */
-    String floored(final long token) {
+    String applyFloor(final long token) {
         if (token < floor) {
             return "S3 is violated, the token floor decreases: floor=" + token + " before=" + floor;
         }
@@ -212,16 +212,16 @@ public final class FenceLedger implements AutoCloseable {
         return null;
     }
 
-    private String raised(final RecordView record) {
+    private String applyRaised(final RecordView record) {
         final int handle = record.handle();
         final long token = record.token();
         if (precedesReclaim(record)) {
             journaled = Math.max(journaled, handle + 1);
             return null;
         }
-        final String wrong = checkRaised(handle, journaled, TOKEN, token, record.bytes());
-        if (wrong != null) {
-            return wrong;
+        final String violation = checkRaised(handle, journaled, TOKEN, token, record.bytes());
+        if (violation != null) {
+            return violation;
         }
         journaled = Math.max(journaled, handle + 1);
         final long slot = memory.slot(handle);
@@ -229,7 +229,7 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putLong(slot + CLIENT_ID, record.clientId());
         UnsafeApi.putLong(slot + SEAL, record.seal());
         UnsafeApi.putInt(slot + RUNNING_CRC, 0);
-        return contradiction(handle, slot);
+        return checkSameGrant(handle, slot);
     }
 
     private String checkRaised(
@@ -240,9 +240,9 @@ public final class FenceLedger implements AutoCloseable {
         if (handle < 0 || handle > known) {
             return unknown(handle, known);
         }
-        final String wrong = name.capacity() == 0 ? "a fence has no name: handle=" + handle : introduced(handle, name);
-        if (wrong != null) {
-            return wrong;
+        final String violation = name.capacity() == 0 ? "a fence has no name: handle=" + handle : bindName(handle, name);
+        if (violation != null) {
+            return violation;
         }
         final long slot = memory.slot(handle);
         final long fence = Math.max(UnsafeApi.getLong(slot + tokenOffset), reclaimedToken(slot));
@@ -252,7 +252,7 @@ public final class FenceLedger implements AutoCloseable {
                         + fence;
     }
 
-    private String introduced(final int handle, final DirectBuffer name) {
+    private String bindName(final int handle, final DirectBuffer name) {
         if (handle == memory.size()) {
             memory.addVacant();
         }
@@ -263,7 +263,7 @@ public final class FenceLedger implements AutoCloseable {
         return other == handle ? null : "one name has two handles: handle=" + handle + " other=" + other;
     }
 
-    private String accepted(final RecordView record) {
+    private String applyAccepted(final RecordView record) {
         final int handle = record.handle();
         if (handle < 0 || handle >= journaled) {
             return unknown(handle, journaled);

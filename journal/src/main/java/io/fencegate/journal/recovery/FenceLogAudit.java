@@ -10,8 +10,8 @@ public final class FenceLogAudit {
     private final EntrySource fenceLog;
     private final FenceLedger replayed;
     private final Checkpoint checkpoint;
-    private final FenceState told = new FenceState();
-    private final FenceState found = new FenceState();
+    private final FenceState stored = new FenceState();
+    private final FenceState recomputed = new FenceState();
 
     /**
      * Creates an audit.
@@ -49,10 +49,10 @@ public final class FenceLogAudit {
             return;
         }
         int count = 0;
-        while (fenceLog.nextResource(told)) {
-            if (told.handle() != count || !agrees()) {
+        while (fenceLog.nextResource(stored)) {
+            if (stored.handle() != count || !matchesRecords()) {
                 throw corrupt(
-                        "checkpoint does not match the records: handle=" + told.handle() + " name=" + told.nameText());
+                        "checkpoint does not match the records: handle=" + stored.handle() + " name=" + stored.nameText());
             }
             count++;
         }
@@ -66,27 +66,27 @@ public final class FenceLogAudit {
         }
     }
 
-    private boolean agrees() {
-        if (told.handle() >= replayed.size()) {
-            return !told.isJournaled() || !told.isReclaimJournaled();
+    private boolean matchesRecords() {
+        if (stored.handle() >= replayed.size()) {
+            return !stored.isJournaled() || !stored.isReclaimJournaled();
         }
-        replayed.read(told.handle(), found);
-        if (!told.isReclaimJournaled()) {
-            return told.reclaimedToken() >= found.token() && told.lastPosition() == 0;
+        replayed.read(stored.handle(), recomputed);
+        if (!stored.isReclaimJournaled()) {
+            return stored.reclaimedToken() >= recomputed.token() && stored.lastPosition() == 0;
         }
-        final boolean isSameRecord = told.lastToken() == found.lastToken()
-                && told.lastSequence() == found.lastSequence()
-                && told.lastPosition() == found.lastPosition()
-                && told.lastLocator() == found.lastLocator()
-                && told.lastPayloadCrc() == found.lastPayloadCrc();
-        final boolean isSameFence = told.token() == found.token()
-                && told.clientId() == found.clientId()
-                && told.seal() == found.seal()
-                && told.runningCrc() == found.runningCrc();
+        final boolean isSameRecord = stored.lastToken() == recomputed.lastToken()
+                && stored.lastSequence() == recomputed.lastSequence()
+                && stored.lastPosition() == recomputed.lastPosition()
+                && stored.lastLocator() == recomputed.lastLocator()
+                && stored.lastPayloadCrc() == recomputed.lastPayloadCrc();
+        final boolean isSameFence = stored.token() == recomputed.token()
+                && stored.clientId() == recomputed.clientId()
+                && stored.seal() == recomputed.seal()
+                && stored.runningCrc() == recomputed.runningCrc();
         return isSameRecord
-                && told.reclaimedToken() == found.reclaimedToken()
-                && (told.name().equals(found.name()) || found.isVacant() && !told.isJournaled())
-                && (told.isJournaled() ? isSameFence : told.token() > found.token());
+                && stored.reclaimedToken() == recomputed.reclaimedToken()
+                && (stored.name().equals(recomputed.name()) || recomputed.isVacant() && !stored.isJournaled())
+                && (stored.isJournaled() ? isSameFence : stored.token() > recomputed.token());
     }
 
     /**
@@ -96,7 +96,7 @@ public final class FenceLogAudit {
      * @throws JournalCorruptException if the entries are damaged, or contradict the records
      */
     public void finish(final long generationHighest) {
-        FenceLogReplay.readBehind(fenceLog, replayed).checkGeneration(generationHighest);
+        FenceLogReplay.readAfterCheckpoint(fenceLog, replayed).checkGeneration(generationHighest);
     }
 
     private JournalCorruptException corrupt(final String reason) {

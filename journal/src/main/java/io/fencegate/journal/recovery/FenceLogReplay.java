@@ -8,15 +8,15 @@ package io.fencegate.journal.recovery;
  */
 public final class FenceLogReplay {
     private final EntrySource source;
-    private final FenceLedger ledger;
+    private final FenceLedger table;
     private final Checkpoint checkpoint;
     private long syncedOffset;
     private long endOffset;
     private String tornReason;
 
-    private FenceLogReplay(final EntrySource source, final FenceLedger ledger) {
+    private FenceLogReplay(final EntrySource source, final FenceLedger table) {
         this.source = source;
-        this.ledger = ledger;
+        this.table = table;
         checkpoint = source.checkpoint();
         syncedOffset = source.syncedOffset();
         endOffset = checkpoint.entryOffset();
@@ -27,22 +27,22 @@ public final class FenceLogReplay {
      *
      * @throws JournalCorruptException if synced data is damaged or missing, or violates an invariant
      */
-    public static FenceLogReplay read(final EntrySource source, final FenceLedger ledger) {
-        final FenceLogReplay replay = new FenceLogReplay(source, ledger);
+    public static FenceLogReplay read(final EntrySource source, final FenceLedger table) {
+        final FenceLogReplay replay = new FenceLogReplay(source, table);
         replay.restore();
         replay.readEntries();
         return replay;
     }
 
     /** Reads only the checkpoint. */
-    static void restore(final EntrySource source, final FenceLedger ledger) {
-        new FenceLogReplay(source, ledger).restore();
+    static void restore(final EntrySource source, final FenceLedger table) {
+        new FenceLogReplay(source, table).restore();
     }
 
     /** Reads the entries after the checkpoint into a table that already has the journal's records. */
-    static FenceLogReplay readBehind(final EntrySource source, final FenceLedger ledger) {
-        final FenceLogReplay replay = new FenceLogReplay(source, ledger);
-        ledger.expectLogged(replay.checkpoint.resources());
+    static FenceLogReplay readAfterCheckpoint(final EntrySource source, final FenceLedger table) {
+        final FenceLogReplay replay = new FenceLogReplay(source, table);
+        table.expectLogged(replay.checkpoint.resources());
         replay.readEntries();
         return replay;
     }
@@ -50,29 +50,29 @@ public final class FenceLogReplay {
     private void readEntries() {
         final EntryView entry = new EntryView();
         while (source.next(entry)) {
-            take(entry);
+            apply(entry);
         }
-        judgeEnd();
+        validateEnd();
     }
 
     private void restore() {
-        ledger.floored(checkpoint.floor());
+        table.applyFloor(checkpoint.floor());
         final FenceState resource = new FenceState();
         while (source.nextResource(resource)) {
-            final String wrong = ledger.restore(resource);
-            if (wrong != null) {
-                throw new JournalCorruptException(source.file(), checkpoint.position(), wrong);
+            final String violation = table.restore(resource);
+            if (violation != null) {
+                throw new JournalCorruptException(source.file(), checkpoint.position(), violation);
             }
         }
-        if (ledger.size() != checkpoint.resources()) {
+        if (table.size() != checkpoint.resources()) {
             throw new JournalCorruptException(
                     source.file(),
                     checkpoint.position(),
-                    "checkpoint is damaged: resources=" + checkpoint.resources() + " intact=" + ledger.size());
+                    "checkpoint is damaged: resources=" + checkpoint.resources() + " intact=" + table.size());
         }
     }
 
-    private void take(final EntryView entry) {
+    private void apply(final EntryView entry) {
         if (entry.kind() != EntryView.Kind.DEFECT) {
             syncedOffset = Math.max(syncedOffset, entry.syncedOffset());
         }
@@ -84,9 +84,9 @@ public final class FenceLogReplay {
             tornReason = reason;
             return;
         }
-        final String impossible = ledger.apply(entry);
-        if (impossible != null) {
-            throw new JournalCorruptException(source.file(), entry.foundOffset(), impossible);
+        final String violation = table.apply(entry);
+        if (violation != null) {
+            throw new JournalCorruptException(source.file(), entry.foundOffset(), violation);
         }
         endOffset = entry.endOffset();
     }
@@ -101,7 +101,7 @@ public final class FenceLogReplay {
         return null;
     }
 
-    private void judgeEnd() {
+    private void validateEnd() {
         if (endOffset < syncedOffset) {
             throw new JournalCorruptException(
                     source.file(),

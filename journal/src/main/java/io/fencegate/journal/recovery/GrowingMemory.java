@@ -8,15 +8,15 @@ import org.agrona.UnsafeApi;
  * <p>Not thread-safe.
  */
 final class GrowingMemory implements AutoCloseable {
-    private static final long LENGTH_FIRST = 64 << 10;
+    private static final long LENGTH_INITIAL = 64 << 10;
 
     private long address;
     private long length;
 
     /** Grows the block to at least {@code needed} bytes. New bytes are not zeroed. */
-    void ensure(final long needed) {
+    void ensureCapacity(final long needed) {
         if (needed > length) {
-            final long grown = Math.max(needed, Math.max(LENGTH_FIRST, 2 * length));
+            final long grown = Math.max(needed, Math.max(LENGTH_INITIAL, 2 * length));
             address = address == 0 ? UnsafeApi.allocateMemory(grown) : UnsafeApi.reallocateMemory(address, grown);
             length = grown;
         }

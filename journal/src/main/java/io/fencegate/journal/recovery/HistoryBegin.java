@@ -15,7 +15,7 @@ public final class HistoryBegin {
      * @param before every resource's state at the current start, still unread
      * @param records the journal's records, still unread
      * @param target the record after which history is to start; it must be synced and covered by a checkpoint
-     * @param ledger an empty table, which receives every resource's state at the target
+     * @param table an empty table, which receives every resource's state at the target
      * @return the new start of history
      * @throws JournalCorruptException if a replayed record is damaged; the records must then not be removed
      */
@@ -24,10 +24,10 @@ public final class HistoryBegin {
             final RecordSource records,
             final long journalId,
             final Checkpoint target,
-            final FenceLedger ledger) {
-        FenceLogReplay.restore(before, ledger);
+            final FenceLedger table) {
+        FenceLogReplay.restore(before, table);
         final RecordChain chain = new RecordChain(records, journalId, before.checkpoint(), target.position());
-        JournalRecovery.replay(chain, records, ledger, target.position());
+        JournalRecovery.replay(chain, records, table, target.position());
         if (chain.crc() != target.crc()) {
             throw new JournalCorruptException(
                     records.file(),
@@ -42,7 +42,7 @@ public final class HistoryBegin {
                 chain.crc(),
                 chain.syncedPosition(),
                 0,
-                ledger.floor(),
-                ledger.size());
+                table.floor(),
+                table.size());
     }
 }

@@ -14,7 +14,7 @@ public final class JournalRecovery {
      *
      * @param journalId the journal ID stored in the fence log
      * @param syncedPosition the synced position stored in the fence log
-     * @param ledger an empty table, which receives the resources
+     * @param table an empty table, which receives the resources
      * @throws JournalCorruptException if synced data is damaged or missing
      */
     public static RecoveryPlan recover(
@@ -22,10 +22,10 @@ public final class JournalRecovery {
             final RecordSource records,
             final long journalId,
             final long syncedPosition,
-            final FenceLedger ledger) {
-        final FenceLogReplay fenceLog = FenceLogReplay.read(entries, ledger);
+            final FenceLedger table) {
+        final FenceLogReplay fenceLog = FenceLogReplay.read(entries, table);
         final RecordChain chain = new RecordChain(records, journalId, fenceLog.checkpoint(), syncedPosition);
-        final long count = replay(chain, records, ledger, Long.MAX_VALUE);
+        final long count = replay(chain, records, table, Long.MAX_VALUE);
         fenceLog.checkGeneration(chain.generationHighest());
         final Checkpoint end = new Checkpoint(
                 fenceLog.checkpoint().generationLast(),
@@ -35,21 +35,21 @@ public final class JournalRecovery {
                 chain.crc(),
                 chain.syncedPosition(),
                 fenceLog.endOffset(),
-                ledger.floor(),
-                ledger.size());
+                table.floor(),
+                table.size());
         return new RecoveryPlan(
-                fenceLog.checkpoint(), end, count, ledger.unjournaled(), fenceLog.torn(), chain.cut(), chain.passed());
+                fenceLog.checkpoint(), end, count, table.unjournaled(), fenceLog.torn(), chain.cut(), chain.passed());
     }
 
     /** Applies records up to {@code positionLast} or the end of the journal, and returns their number. */
     static long replay(
-            final RecordChain chain, final RecordSource records, final FenceLedger ledger, final long positionLast) {
+            final RecordChain chain, final RecordSource records, final FenceLedger table, final long positionLast) {
         final RecordView record = new RecordView();
         long count = 0;
         while (chain.position() < positionLast && chain.next(record)) {
-            final String wrong = ledger.apply(record);
-            if (wrong != null) {
-                throw new JournalCorruptException(records.file(), record.position(), wrong);
+            final String violation = table.apply(record);
+            if (violation != null) {
+                throw new JournalCorruptException(records.file(), record.position(), violation);
             }
             count++;
         }

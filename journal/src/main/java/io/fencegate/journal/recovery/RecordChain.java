@@ -22,12 +22,12 @@ public final class RecordChain {
     private long position;
     private int crc;
     private long locator;
-    private boolean begun;
+    private boolean isStarted;
     private boolean inGeneration;
     private boolean first;
     private boolean ended;
     private Cut damage;
-    private Cut passed;
+    private Cut skippedDamage;
     private long salvaged;
 
     /**
@@ -68,11 +68,11 @@ public final class RecordChain {
      * @return false if there is none so far; {@link #judgeEnd} determines whether that is due to damage
      */
     public boolean poll(final RecordView record) {
-        begin(record);
+        seekToStart(record);
         do {
             while (inGeneration && source.next(record)) {
                 if (follows(record)) {
-                    remember(record);
+                    advanceTo(record);
                     return true;
                 }
             }
@@ -81,11 +81,11 @@ public final class RecordChain {
     }
 
     /** Seeks to the checkpoint, on the first call only. {@link #poll} calls this itself. */
-    void begin(final RecordView record) {
-        if (begun) {
+    void seekToStart(final RecordView record) {
+        if (isStarted) {
             return;
         }
-        begun = true;
+        isStarted = true;
         position = checkpoint.position();
         if (position == 0) {
             return;
@@ -151,8 +151,8 @@ public final class RecordChain {
      * Returns whether the recovery or repair that wrote the checkpoint discarded this generation, so that a later one
      * takes over.
      */
-    private boolean isVoid(final long younger) {
-        return checkpoint.position() > 0 && younger > checkpoint.generation() && younger < checkpoint.generationLast();
+    private boolean isVoid(final long laterGeneration) {
+        return checkpoint.position() > 0 && laterGeneration > checkpoint.generation() && laterGeneration < checkpoint.generationLast();
     }
 
     private boolean follows(final RecordView record) {
@@ -161,7 +161,7 @@ public final class RecordChain {
             return true;
         }
         if (record.isIntact()) {
-            noteSynced(record);
+            updateSyncedPosition(record);
         }
         if (record.isDefectOnDisk()) {
             syncedPosition = Math.max(syncedPosition, position + 1);
@@ -213,23 +213,23 @@ public final class RecordChain {
         return record.kind() == RecordView.Kind.GENERATION_STARTED ? "generation has a second start record" : null;
     }
 
-    private void remember(final RecordView record) {
+    private void advanceTo(final RecordView record) {
         if (first) {
             first = false;
             generation = generationRead;
             generations++;
         }
         if (damage != null && damage.position() == position) {
-            passed = damage;
+            skippedDamage = damage;
         }
         damage = null;
         position = record.position();
         crc = record.crc();
         locator = record.locator();
-        noteSynced(record);
+        updateSyncedPosition(record);
     }
 
-    private void noteSynced(final RecordView record) {
+    private void updateSyncedPosition(final RecordView record) {
         syncedPosition = Math.max(syncedPosition, record.syncedPosition());
     }
 
@@ -241,14 +241,14 @@ public final class RecordChain {
     public void judgeEnd() {
         salvaged = 0;
         // Fail before the scan below, which reads all remaining data, if the damage is already known to be corruption.
-        judgeDamage();
+        failIfDamageIsSynced();
         final boolean isUntouched = position == checkpoint.position() && checkpoint.isEndOfGeneration();
         for (long g = Math.max(isUntouched ? generation + 1 : generation, 1); g <= generationRead; g++) {
             if (!isVoid(g)) {
                 source.salvage(g, this::onSalvaged);
             }
         }
-        judgeDamage();
+        failIfDamageIsSynced();
         if (position < syncedPosition) {
             throw new JournalCorruptException(
                     source.file(),
@@ -261,7 +261,7 @@ public final class RecordChain {
         }
     }
 
-    private void judgeDamage() {
+    private void failIfDamageIsSynced() {
         if (damage != null && damage.position() <= syncedPosition) {
             throw new JournalCorruptException(
                     damage.file(), damage.position(), damage.reason() + " syncedPosition=" + syncedPosition);
@@ -272,7 +272,7 @@ public final class RecordChain {
         if (record.position() <= position) {
             return;
         }
-        noteSynced(record);
+        updateSyncedPosition(record);
         salvaged++;
         if (damage == null) {
             final String reason = "record found after the readable end: position=" + record.position();
@@ -324,7 +324,7 @@ public final class RecordChain {
      * null.
      */
     public Cut passed() {
-        return passed;
+        return skippedDamage;
     }
 
     /**

@@ -23,7 +23,7 @@ public record RecoveryPlan(
     }
 
     /** Returns a copy with the operator's token floor, or with the recovered one if that is higher. */
-    public RecoveryPlan raisedTo(final long told) {
+    public RecoveryPlan raisedTo(final long floor) {
         final Checkpoint raised = new Checkpoint(
                 end.generationLast(),
                 end.generation(),
@@ -32,7 +32,7 @@ public record RecoveryPlan(
                 end.crc(),
                 end.syncedPosition(),
                 end.entryOffset(),
-                Math.max(end.floor(), told),
+                Math.max(end.floor(), floor),
                 end.resources());
         return new RecoveryPlan(checkpoint, raised, records, unjournaled, torn, cut, passed);
     }
@@ -48,12 +48,12 @@ public record RecoveryPlan(
     }
 
     /** Returns the checkpoint to write before a new generation starts. It declares all recovered records synced. */
-    Checkpoint begins() {
+    Checkpoint checkpointForStart() {
         return syncedEnd(generationNext());
     }
 
     /** Returns the checkpoint to write before the last generation continues. */
-    Checkpoint resumes() {
+    Checkpoint checkpointForResume() {
         return syncedEnd(end.generation());
     }
 

@@ -48,7 +48,7 @@ final class ResourceMemory implements AutoCloseable {
 
     private static final int NAME_OFFSET = 56;
     private static final int SLOT_LENGTH = 112;
-    private static final long PLACES_FIRST = 1 << 10;
+    private static final long BUCKETS_INITIAL = 1 << 10;
     private static final long NAMES_SLACK = 64 << 10;
 
     private final NameHash hash;
@@ -56,7 +56,7 @@ final class ResourceMemory implements AutoCloseable {
     private GrowingMemory names = new GrowingMemory();
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private GrowingMemory index = new GrowingMemory();
-    private long places;
+    private long buckets;
     private long namesLength;
     private long nameBytes;
     private int size;
@@ -105,11 +105,11 @@ final class ResourceMemory implements AutoCloseable {
 
     /** Adds a vacant handle whose slot is all zeros. */
     void addVacant() {
-        if (2L * (size + 1) > places) {
+        if (2L * (size + 1) > buckets) {
             growIndex();
         }
-        slots.ensure((size + 1L) * SLOT_LENGTH);
-        names.ensure(namesLength + 1);
+        slots.ensureCapacity((size + 1L) * SLOT_LENGTH);
+        names.ensureCapacity(namesLength + 1);
         UnsafeApi.setMemory(slot(size), SLOT_LENGTH, (byte) 0);
         UnsafeApi.putLong(slot(size) + NAME_OFFSET, namesLength);
         UnsafeApi.putByte(names.address() + namesLength++, (byte) 0);
@@ -118,17 +118,17 @@ final class ResourceMemory implements AutoCloseable {
 
     /** Names a vacant handle and returns it. If another handle has this name, returns that one and changes nothing. */
     int assign(final int handle, final DirectBuffer bytes) {
-        long place = placeOf(bytes);
-        while (handleAt(place) >= 0) {
-            if (isNamed(handleAt(place), bytes)) {
-                return handleAt(place);
+        long bucket = bucketOf(bytes);
+        while (handleAt(bucket) >= 0) {
+            if (isNamed(handleAt(bucket), bytes)) {
+                return handleAt(bucket);
             }
-            place = next(place);
+            bucket = next(bucket);
         }
         if (namesLength > 2 * (nameBytes + size) + NAMES_SLACK) {
             compactNames();
         }
-        names.ensure(namesLength + 1 + bytes.capacity());
+        names.ensureCapacity(namesLength + 1 + bytes.capacity());
         final long at = names.address() + namesLength;
         UnsafeApi.putLong(slot(handle) + NAME_OFFSET, namesLength);
         UnsafeApi.putByte(at, (byte) bytes.capacity());
@@ -137,7 +137,7 @@ final class ResourceMemory implements AutoCloseable {
         }
         namesLength += 1 + bytes.capacity();
         nameBytes += bytes.capacity();
-        putHandle(place, handle);
+        putHandle(bucket, handle);
         return handle;
     }
 
@@ -155,30 +155,30 @@ final class ResourceMemory implements AutoCloseable {
 
     /** Removes a handle from the index, and reinserts the rest of its probe sequence so that no lookup ends early. */
     private void unindex(final int handle) {
-        long place = placeOf(handle);
-        while (handleAt(place) != handle) {
-            place = next(place);
+        long bucket = bucketOf(handle);
+        while (handleAt(bucket) != handle) {
+            bucket = next(bucket);
         }
-        for (int other = handle; other >= 0; other = handleAt(place)) {
-            putHandle(place, -1);
+        for (int other = handle; other >= 0; other = handleAt(bucket)) {
+            putHandle(bucket, -1);
             if (other != handle) {
                 reindex(other);
             }
-            place = next(place);
+            bucket = next(bucket);
         }
     }
 
     private void reindex(final int handle) {
-        long place = placeOf(handle);
-        while (handleAt(place) >= 0) {
-            place = next(place);
+        long bucket = bucketOf(handle);
+        while (handleAt(bucket) >= 0) {
+            bucket = next(bucket);
         }
-        putHandle(place, handle);
+        putHandle(bucket, handle);
     }
 
     private void compactNames() {
         final GrowingMemory compacted = new GrowingMemory();
-        compacted.ensure(nameBytes + size);
+        compacted.ensureCapacity(nameBytes + size);
         namesLength = 0;
         for (int handle = 0; handle < size; handle++) {
             name(handle, name);
@@ -190,21 +190,21 @@ final class ResourceMemory implements AutoCloseable {
         names = compacted;
     }
 
-    private void putHandle(final long place, final int handle) {
-        UnsafeApi.putInt(index.address() + place * Integer.BYTES, handle + 1);
+    private void putHandle(final long bucket, final int handle) {
+        UnsafeApi.putInt(index.address() + bucket * Integer.BYTES, handle + 1);
     }
 
-    private long placeOf(final int handle) {
+    private long bucketOf(final int handle) {
         name(handle, name);
-        return placeOf(name);
+        return bucketOf(name);
     }
 
     private void growIndex() {
         index.close();
         index = new GrowingMemory();
-        places = Math.max(PLACES_FIRST, 2 * places);
-        index.ensure(places * Integer.BYTES);
-        UnsafeApi.setMemory(index.address(), places * Integer.BYTES, (byte) 0);
+        buckets = Math.max(BUCKETS_INITIAL, 2 * buckets);
+        index.ensureCapacity(buckets * Integer.BYTES);
+        UnsafeApi.setMemory(index.address(), buckets * Integer.BYTES, (byte) 0);
         for (int handle = 0; handle < size; handle++) {
             if (!isVacant(handle)) {
                 reindex(handle);
@@ -212,16 +212,16 @@ final class ResourceMemory implements AutoCloseable {
         }
     }
 
-    private long placeOf(final DirectBuffer bytes) {
-        return hash.hash(bytes) & places - 1;
+    private long bucketOf(final DirectBuffer bytes) {
+        return hash.hash(bytes) & buckets - 1;
     }
 
-    private long next(final long place) {
-        return place + 1 & places - 1;
+    private long next(final long bucket) {
+        return bucket + 1 & buckets - 1;
     }
 
-    private int handleAt(final long place) {
-        return UnsafeApi.getInt(index.address() + place * Integer.BYTES) - 1;
+    private int handleAt(final long bucket) {
+        return UnsafeApi.getInt(index.address() + bucket * Integer.BYTES) - 1;
     }
 
     @Override
@@ -229,7 +229,7 @@ final class ResourceMemory implements AutoCloseable {
         slots.close();
         names.close();
         index.close();
-        places = 0;
+        buckets = 0;
         namesLength = 0;
         nameBytes = 0;
         size = 0;

@@ -10,20 +10,20 @@ public final class StartOrder {
     private StartOrder() {}
 
     /** Starts the next generation from the plan and the table that recovery produced. */
-    public static void begin(final RecoveryPlan plan, final FenceLedger ledger, final StartSteps steps) {
+    public static void begin(final RecoveryPlan plan, final FenceLedger table, final StartSteps steps) {
         steps.syncRecovered(plan.end().generation());
-        steps.replaceFenceLog(plan.begins(), ledger);
+        steps.replaceFenceLog(plan.checkpointForStart(), table);
         steps.makeGeneration(plan.generationNext(), plan.position(), plan.end().crc());
         steps.appendGenerationStarted(plan.floor());
         final FenceState resource = new FenceState();
         // Reclaims first, because a name may have moved to another handle.
-        for (int handle = 0; plan.unjournaled() > 0 && handle < ledger.size(); handle++) {
-            if (!ledger.read(handle, resource).isReclaimJournaled()) {
+        for (int handle = 0; plan.unjournaled() > 0 && handle < table.size(); handle++) {
+            if (!table.read(handle, resource).isReclaimJournaled()) {
                 steps.appendReclaim(handle, resource.reclaimedToken());
             }
         }
-        for (int handle = 0; plan.unjournaled() > 0 && handle < ledger.size(); handle++) {
-            if (!ledger.read(handle, resource).isJournaled()) {
+        for (int handle = 0; plan.unjournaled() > 0 && handle < table.size(); handle++) {
+            if (!table.read(handle, resource).isJournaled()) {
                 steps.appendFence(resource);
             }
         }
@@ -31,9 +31,9 @@ public final class StartOrder {
     }
 
     /** Continues the last generation, whose torn tail has been removed. Adds no record. */
-    public static void resume(final RecoveryPlan plan, final FenceLedger ledger, final StartSteps steps) {
+    public static void resume(final RecoveryPlan plan, final FenceLedger table, final StartSteps steps) {
         steps.syncRecovered(plan.end().generation());
-        steps.replaceFenceLog(plan.resumes(), ledger);
+        steps.replaceFenceLog(plan.checkpointForResume(), table);
         steps.makeGeneration(
                 plan.end().generation(), plan.position(), plan.end().crc());
     }

@@ -17,9 +17,9 @@ public interface StartSteps {
      * or the new files apply, complete. The new ones are synced when this returns.
      *
      * @param checkpoint covers everything recovered, and names the generation to be written
-     * @param ledger the checkpoint's resources
+     * @param table the checkpoint's resources
      */
-    void replaceFenceLog(Checkpoint checkpoint, FenceLedger ledger);
+    void replaceFenceLog(Checkpoint checkpoint, FenceLedger table);
 
     /**
      * Creates the segment to append to: the first of a new generation, or the next of a continued one.

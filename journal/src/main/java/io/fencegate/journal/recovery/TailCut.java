@@ -45,21 +45,21 @@ public final class TailCut {
     public Checkpoint read(
             final RecordSource records, final long journalId, final FenceLedger kept, final FenceLedger logged) {
         final Checkpoint checkpoint = entries.checkpoint();
-        final boolean isBehind = position > checkpoint.position();
-        final Checkpoint begin = isBehind ? checkpoint : history.checkpoint();
-        if (position < 2 || position <= begin.position()) {
+        final boolean isAfterCheckpoint = position > checkpoint.position();
+        final Checkpoint start = isAfterCheckpoint ? checkpoint : history.checkpoint();
+        if (position < 2 || position <= start.position()) {
             throw new IllegalArgumentException("cannot truncate from this position: position=" + position + " lowest="
-                    + Math.max(2, begin.position() + 1));
+                    + Math.max(2, start.position() + 1));
         }
-        final FenceLogReplay fenceLog = FenceLogReplay.read(entries, isBehind ? kept : logged);
+        final FenceLogReplay fenceLog = FenceLogReplay.read(entries, isAfterCheckpoint ? kept : logged);
         // A fence log that is older than the journal lacks fences, and truncation cannot restore them.
         fenceLog.checkGeneration(generationHighest);
-        if (!isBehind) {
+        if (!isAfterCheckpoint) {
             FenceLogReplay.restore(history, kept);
         }
-        final RecordChain chain = new RecordChain(records, journalId, begin, 0);
+        final RecordChain chain = new RecordChain(records, journalId, start, 0);
         readTo(position - 1, chain, records, kept);
-        if (!isBehind) {
+        if (!isAfterCheckpoint) {
             raise(kept, logged);
         }
         final Checkpoint end = new Checkpoint(
@@ -72,13 +72,13 @@ public final class TailCut {
                 fenceLog.endOffset(),
                 kept.floor(),
                 kept.size());
-        return new RecoveryPlan(checkpoint, end, 0, kept.unjournaled(), null, null, null).begins();
+        return new RecoveryPlan(checkpoint, end, 0, kept.unjournaled(), null, null, null).checkpointForStart();
     }
 
     private void readTo(
-            final long positionLast, final RecordChain chain, final RecordSource records, final FenceLedger ledger) {
+            final long positionLast, final RecordChain chain, final RecordSource records, final FenceLedger table) {
         final RecordView record = new RecordView();
-        chain.begin(record);
+        chain.seekToStart(record);
         while (chain.position() < positionLast) {
             if (!chain.next(record)) {
                 throw new JournalCorruptException(
@@ -86,9 +86,9 @@ public final class TailCut {
                         chain.position() + 1,
                         "the journal ends before the truncation point: position=" + position);
             }
-            final String wrong = ledger.apply(record);
-            if (wrong != null) {
-                throw new JournalCorruptException(records.file(), record.position(), wrong);
+            final String violation = table.apply(record);
+            if (violation != null) {
+                throw new JournalCorruptException(records.file(), record.position(), violation);
             }
         }
         final Cut last = chain.cut();
@@ -98,18 +98,18 @@ public final class TailCut {
     }
 
     private void raise(final FenceLedger kept, final FenceLedger logged) {
-        String wrong = kept.floored(logged.floor());
+        String violation = kept.applyFloor(logged.floor());
         final FenceState resource = new FenceState();
         // Reclaims first, because a name may have moved to another handle.
-        for (int handle = 0; wrong == null && handle < logged.size(); handle++) {
+        for (int handle = 0; violation == null && handle < logged.size(); handle++) {
             final long reclaimed = logged.read(handle, resource).reclaimedToken();
-            wrong = reclaimed == 0 ? null : kept.reclaim(handle, reclaimed, false);
+            violation = reclaimed == 0 ? null : kept.reclaim(handle, reclaimed, false);
         }
-        for (int handle = 0; wrong == null && handle < logged.size(); handle++) {
-            wrong = kept.raise(logged.read(handle, resource));
+        for (int handle = 0; violation == null && handle < logged.size(); handle++) {
+            violation = kept.raise(logged.read(handle, resource));
         }
-        if (wrong != null) {
-            throw new JournalCorruptException(entries.file(), position, wrong);
+        if (violation != null) {
+            throw new JournalCorruptException(entries.file(), position, violation);
         }
     }
 }

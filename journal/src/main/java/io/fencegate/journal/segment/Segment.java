@@ -31,7 +31,7 @@ public final class Segment {
     static final int DOCUMENT_LENGTH_MAX = JournalLimits.RECORD_LENGTH_MAX + OVERHEAD_LENGTH;
 
     /** The last 1/16 of a segment is reserved for fences. */
-    private static final int FENCES_SHARE = 16;
+    private static final int FENCE_RESERVE_DIVISOR = 16;
 
     private static final int PAGE_LENGTH = 4096;
     private static final int PREFETCH_LENGTH = 4 * BitUtil.CACHE_LINE_LENGTH;
@@ -62,7 +62,7 @@ public final class Segment {
         end.set(BitUtil.align((int) appender.wire().bytes().writePosition(), Integer.BYTES));
         pages = new SegmentPages(appender.currentFile().toPath(), length);
         mapped = pages.buffer();
-        writesEnd = isForFences ? 0 : length - length / FENCES_SHARE;
+        writesEnd = isForFences ? 0 : length - length / FENCE_RESERVE_DIVISOR;
     }
 
     /** Returns the random salt of the records' checksums. */
@@ -81,12 +81,12 @@ public final class Segment {
     }
 
     /** Returns whether a record fits without using the reserve for fences. */
-    boolean holdsWrite(final int recordLength) {
+    boolean fitsWrite(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= writesEnd - end.getPlain();
     }
 
     /** Returns whether a record fits, using the reserve for fences if necessary. */
-    boolean holdsFence(final int recordLength) {
+    boolean fitsFence(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= length - end.getPlain();
     }
 
@@ -113,9 +113,9 @@ public final class Segment {
         int copied = 0;
         while (copied < recordLength) {
             final int offset = recordOffset() + copied;
-            final int piece = Math.min(recordLength - copied, PAGE_LENGTH - (offset & PAGE_LENGTH - 1));
-            mapped.putBytes(offset, record, copied, piece);
-            copied += piece;
+            final int chunkLength = Math.min(recordLength - copied, PAGE_LENGTH - (offset & PAGE_LENGTH - 1));
+            mapped.putBytes(offset, record, copied, chunkLength);
+            copied += chunkLength;
         }
     }
 
@@ -159,11 +159,11 @@ public final class Segment {
     }
 
     /** Marks the segment as finished at this position, when the event loop moves to the next one. */
-    void leave(final long position) {
+    void finish(final long position) {
         positionLast = position;
     }
 
-    boolean isLeft() {
+    boolean isFinished() {
         return positionLast > 0;
     }
 
@@ -177,11 +177,11 @@ public final class Segment {
 
     /** Prepares a few of the pages that the event loop will write soon. Returns false if enough are ready. */
     synchronized boolean preparePages() {
-        return !isLeft() && pages.prepareAhead(end.getAcquire());
+        return !isFinished() && pages.prepareAhead(end.getAcquire());
     }
 
     boolean arePagesRefused() {
-        return !isLeft() && pages.isRefused();
+        return !isFinished() && pages.isRefused();
     }
 
     /** Returns whether a record would touch only prepared pages. */

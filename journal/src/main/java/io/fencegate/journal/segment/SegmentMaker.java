@@ -67,18 +67,18 @@ public final class SegmentMaker {
      * @param isForFences whether the whole segment is reserved for fences
      * @throws IOException if disk space or file descriptors have run out; the call can be retried
      */
-    Segment make(final int number, final int length, final boolean isForFences) throws IOException {
+    Segment create(final int number, final int length, final boolean isForFences) throws IOException {
         try {
             // An earlier attempt that ran out of file descriptors could not clean up after itself.
             directory.deleteSegment(generation, number);
-            return make(new SegmentId(journalId, generation, number), length, isForFences);
+            return create(new SegmentId(journalId, generation, number), length, isForFences);
         } catch (final RuntimeException e) {
             // Chronicle reports a file that it cannot open with an unchecked exception.
             throw new IOException("cannot create the segment: file=" + directory.segmentFile(generation, number), e);
         }
     }
 
-    private Segment make(final SegmentId id, final int length, final boolean isForFences) throws IOException {
+    private Segment create(final SegmentId id, final int length, final boolean isForFences) throws IOException {
         final Path queueDirectory = directory.segment(generation, id.number());
         final Path file = directory.segmentFile(generation, id.number());
         FileChannel channel = null;
@@ -131,7 +131,7 @@ public final class SegmentMaker {
     }
 
     /** Allocates {@code keptLength} bytes after a segment's last record. */
-    void keepBehind(final Segment segment, final long keptLength) throws IOException {
+    void reserveAfter(final Segment segment, final long keptLength) throws IOException {
         FileSpace.extend(directory.segmentFile(generation, segment.number()), (long) segment.end() + keptLength);
     }
 
@@ -140,7 +140,7 @@ public final class SegmentMaker {
      * a fence log file, and a checkpoint that also holds the logged fences, each in less than twice the space of its
      * entry.
      */
-    long startLength() throws IOException {
+    long startupReserveLength() throws IOException {
         try {
             long length =
                     directory.checkpoint(directory.checkpointLast()).toFile().length();

@@ -15,7 +15,7 @@ final class SegmentSync {
     private final AtomicLong appendedPosition = new AtomicLong();
     private volatile long syncedPosition;
     private volatile Segment oldest;
-    private boolean isBroken;
+    private boolean isFailed;
 
     /** Starts with the first segment, whose records follow {@code syncedPosition}. */
     SegmentSync(final Segment first, final long syncedPosition) {
@@ -35,7 +35,7 @@ final class SegmentSync {
         if (position > syncedPosition) {
             Segment segment = oldest;
             sync(segment);
-            while (segment.isLeft()) {
+            while (segment.isFinished()) {
                 segment = segment.next();
                 sync(segment);
             }
@@ -48,26 +48,26 @@ final class SegmentSync {
      * Returns the oldest segment if the event loop has finished it, or null. Only the sealing thread calls this and
      * changes the oldest segment, so it need not wait for a sync in progress.
      */
-    Segment left() {
+    Segment oldestFinished() {
         final Segment segment = oldest;
-        return segment.isLeft() ? segment : null;
+        return segment.isFinished() ? segment : null;
     }
 
-    /** Syncs the segment that {@link #left} returned, and makes its successor the oldest. */
-    synchronized void seal(final Segment left) {
-        sync(left);
-        syncedPosition = Math.max(syncedPosition, left.positionLast());
-        oldest = left.next();
+    /** Syncs the segment that {@link #oldestFinished} returned, and makes its successor the oldest. */
+    synchronized void seal(final Segment finished) {
+        sync(finished);
+        syncedPosition = Math.max(syncedPosition, finished.positionLast());
+        oldest = finished.next();
     }
 
     private void sync(final Segment segment) {
-        if (isBroken) {
+        if (isFailed) {
             throw new IllegalStateException("journal is unusable after a failed sync; restart the gateway");
         }
         try {
             segment.sync();
         } catch (final IOException e) {
-            isBroken = true;
+            isFailed = true;
             throw new UncheckedIOException("journal cannot be synced: segment=" + segment.number(), e);
         }
     }

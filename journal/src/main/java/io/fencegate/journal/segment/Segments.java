@@ -50,8 +50,8 @@ public final class Segments implements AutoCloseable {
     private volatile boolean arePagesRefused;
     private volatile boolean isExhausted;
     private long spaceCheckedNs;
-    private long triedNs;
-    private long pagesTriedNs;
+    private long lastAttemptNs;
+    private long pagesAttemptNs;
 
     /**
      * Creates the first segment of a new generation. On a full disk it is a small one, for fences only, taken from the
@@ -96,7 +96,7 @@ public final class Segments implements AutoCloseable {
         this.isSynced = isSynced;
         // A continued generation has no start record, and a replica appends nothing to a segment that is only for
         // fences.
-        current = makeForStart(number, number == 1);
+        current = createAtStartup(number, number == 1);
         if (isFull) {
             LOGGER.warn(
                     "the disk is full; writes are refused, and opens use reserved space: store={} freeFloorBytes={}",
@@ -106,10 +106,10 @@ public final class Segments implements AutoCloseable {
         sync = new SegmentSync(current, positionLast);
     }
 
-    private Segment makeForStart(final int number, final boolean isSmallOneForFences) {
+    private Segment createAtStartup(final int number, final boolean isSmallOneForFences) {
         try {
             isFull = !hasSpace();
-            return make(number, isFull ? START_LENGTH : length, isFull && isSmallOneForFences);
+            return create(number, isFull ? START_LENGTH : length, isFull && isSmallOneForFences);
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     "cannot allocate the first segment of a new generation: store=" + store
@@ -126,18 +126,18 @@ public final class Segments implements AutoCloseable {
      */
     public void makeRoomForFence(final int recordLength) {
         if (!hasRoomForFence(recordLength)) {
-            current.next(makeForStart(current.number() + 1, true));
+            current.next(createAtStartup(current.number() + 1, true));
         }
     }
 
-    private Segment make(final int number, final int segmentLength, final boolean isForFences) throws IOException {
-        final Segment segment = maker.make(number, segmentLength, isForFences);
+    private Segment create(final int number, final int segmentLength, final boolean isForFences) throws IOException {
+        final Segment segment = maker.create(number, segmentLength, isForFences);
         segment.expectSyncs(isSynced);
         return segment;
     }
 
     private boolean hasSpace() throws IOException {
-        return store.getUsableSpace() - length >= Math.max(freeFloorBytes, maker.startLength());
+        return store.getUsableSpace() - length >= Math.max(freeFloorBytes, maker.startupReserveLength());
     }
 
     /**
@@ -150,16 +150,16 @@ public final class Segments implements AutoCloseable {
      */
     public Segment take(final int recordLength, final boolean isFence, final long positionLast) {
         final Segment segment = current;
-        if (segment.holdsWrite(recordLength)) {
+        if (segment.fitsWrite(recordLength)) {
             return segment;
         }
         final Segment next = segment.next();
         if (next != null) {
-            segment.leave(positionLast);
+            segment.finish(positionLast);
             current = next;
             return next;
         }
-        if (isFence && segment.holdsFence(recordLength)) {
+        if (isFence && segment.fitsFence(recordLength)) {
             return segment;
         }
         throw new IllegalStateException("journal is full: segment=" + segment.number() + " length=" + recordLength);
@@ -173,9 +173,9 @@ public final class Segments implements AutoCloseable {
         final Segment segment = current;
         if (arePagesRefused) {
             final int wanted = recordLength + FENCE_PAGES_LENGTH;
-            return segment.holdsWrite(wanted) && segment.hasPagesFor(wanted);
+            return segment.fitsWrite(wanted) && segment.hasPagesFor(wanted);
         }
-        return segment.holdsWrite(recordLength) || segment.next() != null;
+        return segment.fitsWrite(recordLength) || segment.next() != null;
     }
 
     /** Returns whether a fence record of this length can be appended now. */
@@ -187,10 +187,10 @@ public final class Segments implements AutoCloseable {
         final Segment segment = current;
         if (arePagesRefused) {
             final boolean staysInSegment =
-                    segment.next() == null ? segment.holdsFence(recordLength) : segment.holdsWrite(recordLength);
+                    segment.next() == null ? segment.fitsFence(recordLength) : segment.fitsWrite(recordLength);
             return staysInSegment && segment.hasPagesFor(recordLength);
         }
-        return segment.holdsFence(recordLength) || segment.next() != null;
+        return segment.fitsFence(recordLength) || segment.next() != null;
     }
 
     /**
@@ -246,15 +246,15 @@ public final class Segments implements AutoCloseable {
      * @throws UncheckedIOException if the sync failed; the process must stop
      */
     public int seal() {
-        final Segment left = sync.left();
-        if (left == null) {
+        final Segment finished = sync.oldestFinished();
+        if (finished == null) {
             return 0;
         }
         if (!isSynced) {
-            left.writeBack();
+            finished.writeBack();
         }
-        sync.seal(left);
-        close(left, 0);
+        sync.seal(finished);
+        close(finished, 0);
         return 1;
     }
 
@@ -270,18 +270,18 @@ public final class Segments implements AutoCloseable {
         final Segment last = current;
         if (last.next() != null
                 || last.number() - sync.oldestNumber() >= UNSEALED_MAX
-                || isFull && nowNs - triedNs < RETRY_INTERVAL_NS) {
+                || isFull && nowNs - lastAttemptNs < RETRY_INTERVAL_NS) {
             return 0;
         }
-        triedNs = nowNs;
+        lastAttemptNs = nowNs;
         try {
             if (!hasSpace()) {
-                full("free space would fall below the disk reserve", null);
+                markFull("free space would fall below the disk reserve", null);
                 return 0;
             }
-            last.next(make(last.number() + 1, length, false));
+            last.next(create(last.number() + 1, length, false));
         } catch (final IOException e) {
-            full("cannot create the next segment", e);
+            markFull("cannot create the next segment", e);
             return 0;
         }
         if (isFull) {
@@ -291,7 +291,7 @@ public final class Segments implements AutoCloseable {
         return 1;
     }
 
-    private void full(final String reason, final IOException cause) {
+    private void markFull(final String reason, final IOException cause) {
         if (!isFull) {
             isFull = true;
             LOGGER.warn(
@@ -306,10 +306,10 @@ public final class Segments implements AutoCloseable {
     }
 
     private int preparePages(final long nowNs) {
-        if (arePagesRefused && nowNs - pagesTriedNs < RETRY_INTERVAL_NS) {
+        if (arePagesRefused && nowNs - pagesAttemptNs < RETRY_INTERVAL_NS) {
             return 0;
         }
-        pagesTriedNs = nowNs;
+        pagesAttemptNs = nowNs;
         final Segment segment = current;
         final Segment next = segment.next();
         final boolean hasPrepared =
@@ -432,8 +432,8 @@ public final class Segments implements AutoCloseable {
         }
         long keptLength = START_RESERVE_LENGTH;
         try {
-            keptLength += maker.startLength();
-            maker.keepBehind(last, keptLength);
+            keptLength += maker.startupReserveLength();
+            maker.reserveAfter(last, keptLength);
         } catch (final IOException e) {
             LOGGER.warn("cannot reserve disk space for the next start: store={}", store, e);
         }

@@ -47,14 +47,14 @@ class BackgroundTest {
         final long[] nowNs = {Long.MAX_VALUE};
         final boolean[] isHurried = {false};
         final Background background = new Background(1, () -> isHurried[0], () -> nowNs[0]);
-        assertFalse(background.isRestDue());
+        assertFalse(background.isPauseDue());
         nowNs[0] += Background.STEP_NS;
-        assertTrue(background.isRestDue());
+        assertTrue(background.isPauseDue());
         isHurried[0] = true;
-        assertFalse(background.isRestDue());
+        assertFalse(background.isPauseDue());
         isHurried[0] = false;
-        background.begin();
-        assertFalse(background.isRestDue(), "it was idle until now");
+        background.startStep();
+        assertFalse(background.isPauseDue(), "it was idle until now");
     }
 
     private static Thread start(final Runnable task) {

@@ -23,9 +23,9 @@ public record Jitter(long elapsedNs, long lostNs, long longestNs, List<Long> cou
         final long[] counts = new long[thresholdsNs.length];
         long lostNs = 0;
         long longestNs = 0;
-        final long beganNs = clock.nanoTime();
-        long lastNs = beganNs;
-        while (lastNs - beganNs < durationNs) {
+        final long startNs = clock.nanoTime();
+        long lastNs = startNs;
+        while (lastNs - startNs < durationNs) {
             final long gapNs = clock.nanoTime() - lastNs;
             lastNs += gapNs;
             if (gapNs >= thresholdsNs[0]) {
@@ -37,7 +37,7 @@ public record Jitter(long elapsedNs, long lostNs, long longestNs, List<Long> cou
             }
         }
         return new Jitter(
-                lastNs - beganNs,
+                lastNs - startNs,
                 lostNs,
                 longestNs,
                 Arrays.stream(counts).boxed().toList());

@@ -40,7 +40,7 @@ public final class FencegateServer implements AutoCloseable {
                         durability,
                         Settings.GATEWAY_UDP_REQUESTS,
                         udp.get(0),
-                        Settings.GATEWAY_UDP_ANSWERS,
+                        Settings.GATEWAY_UDP_RESPONSES,
                         udp.get(1))
                 .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
         endpointsFile = StateDirectory.endpointsFile(directory);

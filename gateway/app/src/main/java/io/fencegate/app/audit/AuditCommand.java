@@ -156,15 +156,15 @@ public final class AuditCommand implements Callable<Integer> {
                 return compare(journal).code();
             }
             if (hash) {
-                tell(hashOf(journal, from, last()));
+                printHash(hashOf(journal, from, last()));
                 return ExitCode.DONE.code();
             }
             if (!verify || resource != null || from > 1 || to != null || incidents || times.isGiven()) {
                 printRows(journal);
             }
             return (verify ? printReport(journal) : ExitCode.DONE).code();
-        } catch (final JournalForeignException wrong) {
-            throw new CommandException(ExitCode.USAGE, wrong.getMessage());
+        } catch (final JournalForeignException invalid) {
+            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
         } catch (final UncheckedIOException failed) {
             throw new CommandException(ExitCode.USAGE, Failures.describe(failed));
         } catch (final JournalTrimmedException trimmed) {
@@ -187,7 +187,7 @@ public final class AuditCommand implements Callable<Integer> {
         positions.ifPresent(found -> printRows(journal, found.first(), found.last(), rows));
         if (times.isGiven() && rows.isEmpty() && !follow) {
             rows.flush();
-            terminal.say("no matching record is in the time range:" + times.describe());
+            terminal.printNotice("no matching record is in the time range:" + times.describe());
         }
     }
 
@@ -206,7 +206,7 @@ public final class AuditCommand implements Callable<Integer> {
         }
         try (JournalReader reader = replay.open()) {
             if (first < reader.positionFirst()) {
-                terminal.say("retention removed earlier records: positionFirst=" + reader.positionFirst());
+                terminal.printNotice("retention removed earlier records: positionFirst=" + reader.positionFirst());
             }
             final RecordHandler handler = record -> {
                 if (times.contains(record.timestampNs()) && !(incidents && record.kind() == Kind.FENCE_RAISED)) {
@@ -219,12 +219,12 @@ public final class AuditCommand implements Callable<Integer> {
             if (follow) {
                 follow(reader, handler, rows);
             } else if (!reader.isDone()) {
-                tellEnd(reader.cut());
+                printTornTail(reader.cut());
             }
-        } catch (final JournalTrimmedException overtaken) {
-            terminal.say(overtaken.getMessage());
-            if (overtaken.positionFirst() <= last) {
-                printRows(journal, overtaken.positionFirst(), last, rows);
+        } catch (final JournalTrimmedException trimmed) {
+            terminal.printNotice(trimmed.getMessage());
+            if (trimmed.positionFirst() <= last) {
+                printRows(journal, trimmed.positionFirst(), last, rows);
             }
         }
     }
@@ -242,8 +242,8 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void follow(final JournalReader reader, final RecordHandler handler, final RowPrinter rows) {
-        try (Lifetime lifetime = Lifetime.begin()) {
-            while (!lifetime.isOver() && !reader.isDone()) {
+        try (Lifetime shutdown = Lifetime.install()) {
+            while (!shutdown.isRequested() && !reader.isDone()) {
                 if (reader.poll(handler, POLL_LIMIT) > 0) {
                     rows.flush();
                 } else {
@@ -253,19 +253,19 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private void tellEnd(final Cut cut) {
-        if (cut != null) {
-            terminal.say((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
-                    + "file=" + cut.file() + " position=" + cut.position() + " reason: " + cut.reason());
+    private void printTornTail(final Cut truncation) {
+        if (truncation != null) {
+            terminal.printNotice((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
+                    + "file=" + truncation.file() + " position=" + truncation.position() + " reason: " + truncation.reason());
         }
     }
 
     private JournalHash hashOf(final Path journal, final long first, final long last) {
-        return shown("reading the journal: dir=" + journal, () -> JournalHash.of(journal, first, last, copy));
+        return withProgress("reading the journal: dir=" + journal, () -> JournalHash.of(journal, first, last, copy));
     }
 
-    private <T> T shown(final String what, final Supplier<T> work) {
-        final Progress progress = Progress.begin(terminal, what);
+    private <T> T withProgress(final String message, final Supplier<T> work) {
+        final Progress progress = Progress.start(terminal, message);
         try {
             return work.get();
         } finally {
@@ -273,42 +273,42 @@ public final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(final JournalHash told) {
+    private void printHash(final JournalHash result) {
         terminal.print(
                 format == RowFormat.JSON
-                        ? new JsonObject().put("hash", told.toString()).toString()
-                        : "hash=" + told);
+                        ? new JsonObject().put("hash", result.toString()).toString()
+                        : "hash=" + result);
     }
 
     private ExitCode compare(final Path journal) {
-        final JournalHash known;
+        final JournalHash expected;
         try {
-            known = JournalHash.parse(against);
-        } catch (final IllegalArgumentException wrong) {
-            throw new CommandException(ExitCode.USAGE, "--against: " + wrong.getMessage());
+            expected = JournalHash.parse(against);
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, "--against: " + invalid.getMessage());
         }
-        final JournalHash now = hashOf(journal, known.positionFirst(), known.positionLast());
-        if (now.equals(known)) {
+        final JournalHash actual = hashOf(journal, expected.positionFirst(), expected.positionLast());
+        if (actual.equals(expected)) {
             terminal.print(
                     format == RowFormat.JSON
                             ? new JsonObject()
                                     .put("same", true)
-                                    .put("hash", now.toString())
+                                    .put("hash", actual.toString())
                                     .toString()
-                            : "same: the records match the hash: hash=" + now);
+                            : "same: the records match the hash: hash=" + actual);
             return ExitCode.DONE;
         }
-        if (now.positionFirst() > known.positionFirst()) {
+        if (actual.positionFirst() > expected.positionFirst()) {
             throw new CommandException(
                     ExitCode.REFUSED,
-                    "TRIMMED: retention removed records that the hash covers: positionFirst=" + now.positionFirst());
+                    "TRIMMED: retention removed records that the hash covers: positionFirst=" + actual.positionFirst());
         }
         throw new CommandException(
                 ExitCode.VIOLATION,
-                now.positionLast() < known.positionLast()
+                actual.positionLast() < expected.positionLast()
                         ? "history was rewritten: the journal ends before the last hashed position:" + " positionLast="
-                                + now.positionLast()
-                        : "history was rewritten: the records do not match the hash: hash=" + now);
+                                + actual.positionLast()
+                        : "history was rewritten: the records do not match the hash: hash=" + actual);
     }
 
     private ExitCode printReport(final Path journal) {
@@ -321,7 +321,7 @@ public final class AuditCommand implements Callable<Integer> {
         } catch (final JournalCorruptException broken) {
             throw new CommandException(ExitCode.VIOLATION, broken.reason() + ": file=" + broken.file());
         }
-        final JournalReport report = shown(
+        final JournalReport report = withProgress(
                 "verifying the journal: dir=" + journal,
                 () -> copy && !isBackup ? JournalVerifier.verifyCopy(journal) : JournalVerifier.verify(journal));
         if (format == RowFormat.JSON) {

@@ -64,14 +64,14 @@ public final class AuditReport {
         if (report.torn() != null) {
             json.put(
                     "torn",
-                    place(
+                    location(
                             report.torn().file(),
                             report.torn().position(),
                             report.torn().reason()));
         }
         if (!report.isIntact()) {
             final JournalCorruptException violation = report.violation();
-            json.put("violation", place(violation.file(), violation.position(), violation.reason()));
+            json.put("violation", location(violation.file(), violation.position(), violation.reason()));
         }
         return json;
     }
@@ -81,7 +81,7 @@ public final class AuditReport {
         return Math.max(0, report.positionLast() + 1 - report.positionFirst());
     }
 
-    private static JsonObject place(final String file, final long position, final String reason) {
+    private static JsonObject location(final String file, final long position, final String reason) {
         return new JsonObject().put("file", file).put("position", position).put("reason", reason);
     }
 

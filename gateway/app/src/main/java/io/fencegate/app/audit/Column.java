@@ -37,19 +37,19 @@ enum Column {
     FENCE_LABEL("fenceLabel", -24, false),
     FENCE_PRINCIPAL("fencePrincipal", -14, false);
 
-    private final String word;
+    private final String header;
     private final int width;
     private final boolean isNumber;
 
-    Column(final String word, final int width, final boolean isNumber) {
-        this.word = word;
+    Column(final String header, final int width, final boolean isNumber) {
+        this.header = header;
         this.width = width;
         this.isNumber = isNumber;
     }
 
     /** Returns the column's name in lowerCamelCase. */
-    String word() {
-        return word;
+    String header() {
+        return header;
     }
 
     /** Returns the width in a table: negative if left-aligned, and 0 if tables omit the column. */

@@ -43,7 +43,7 @@ enum RowFormat {
             if (text.isEmpty()) {
                 return;
             }
-            row.append(column == Column.POSITION ? "{\"" : ",\"").append(column.word());
+            row.append(column == Column.POSITION ? "{\"" : ",\"").append(column.header());
             row.append("\":");
             if (column.isNumber()) {
                 row.append(text);
@@ -110,7 +110,7 @@ enum RowFormat {
     String header() {
         final StringBuilder header = new StringBuilder();
         for (final Column column : Column.values()) {
-            cell(header, column, column.word());
+            cell(header, column, column.header());
         }
         end(header);
         return header.toString();

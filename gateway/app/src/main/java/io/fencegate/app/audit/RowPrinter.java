@@ -44,7 +44,7 @@ final class RowPrinter {
         cell(Column.POSITION, Long.toString(record.position()));
         cell(Column.GENERATION, Long.toString(record.generation()));
         cell(Column.TIME, time(record.timestampNs()));
-        cell(Column.KIND, record.isDeletion() ? "resourceDeleted" : word(kind));
+        cell(Column.KIND, record.isDeletion() ? "resourceDeleted" : kindName(kind));
         cell(Column.RESOURCE, format == RowFormat.TABLE ? NameText.printable(resource) : resource);
         cell(Column.TOKEN, token);
         cell(Column.TERM, hasToken ? Long.toString(Token.term(record.token())) : "");
@@ -136,7 +136,7 @@ final class RowPrinter {
         return secondText + "." + digits.substring(1, end) + "Z";
     }
 
-    private static String word(final RecordView.Kind kind) {
+    private static String kindName(final RecordView.Kind kind) {
         return switch (kind) {
             case GENERATION_STARTED -> "generationStarted";
             case FENCE_RAISED -> "fenceRaised";

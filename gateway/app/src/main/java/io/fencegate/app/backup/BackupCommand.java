@@ -84,7 +84,7 @@ public final class BackupCommand implements Callable<Integer> {
         final JournalBackup.Result backup = backUp(journal);
         final Optional<String> warning = check.doubtAt(backup.position()).map(BackupCommand::warningOf);
         print(backup, warning);
-        warning.ifPresent(text -> terminal.say("warning: " + text));
+        warning.ifPresent(text -> terminal.printNotice("warning: " + text));
         return (warning.isPresent() && isCompleteRequired ? ExitCode.NOT_REACHABLE : ExitCode.DONE).code();
     }
 
@@ -93,7 +93,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private CompletenessCheck.Result checkCompleteness(final Path journal) {
-        final Progress progress = Progress.begin(terminal, "waiting for the leader to confirm the journal's end");
+        final Progress progress = Progress.start(terminal, "waiting for the leader to confirm the journal's end");
         try {
             return CompletenessCheck.await(journal, MEMBER_TIMEOUT);
         } catch (final UncheckedIOException failed) {
@@ -118,8 +118,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private JournalBackup.Result backUp(final Path journal) {
-        try (Progress progress = Progress.begin(terminal, "reading the journal: dir=" + journal)) {
-            return JournalBackup.run(journal, target, progress::now);
+        try (Progress progress = Progress.start(terminal, "reading the journal: dir=" + journal)) {
+            return JournalBackup.run(journal, target, progress::update);
         } catch (final UnusableDirectoryException | JournalForeignException | JournalTrimmedException unusable) {
             throw new CommandException(ExitCode.USAGE, unusable.getMessage() + UNCHANGED);
         } catch (final IOException | UncheckedIOException failed) {

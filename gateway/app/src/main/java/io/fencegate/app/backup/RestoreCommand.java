@@ -97,10 +97,10 @@ public final class RestoreCommand extends CallCommand {
         try {
             final JournalRestore restore = JournalRestore.prepare(backup, journal);
             if (floorText == null) {
-                askForFloor(settings, directory);
+                acquireFloor(settings, directory);
             }
-            try (Progress progress = Progress.begin(terminal(), "copying the backup")) {
-                restore.run(new Floor(floor), progress::now);
+            try (Progress progress = Progress.start(terminal(), "copying the backup")) {
+                restore.run(new Floor(floor), progress::update);
             }
             printResult(restore, journal.directory());
             return ExitCode.DONE.code();
@@ -127,14 +127,14 @@ public final class RestoreCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         final Grant grant = client.acquire(lease, TTL, WAIT).grant();
         floor = grant.token();
         client.offerRelease(grant);
         return ExitCode.DONE.code();
     }
 
-    private void askForFloor(final Configuration settings, final Path directory) {
+    private void acquireFloor(final Configuration settings, final Path directory) {
         if (hasSequencer() && !StoppedSequencer.isIn(settings, directory)) {
             super.run(settings, directory);
             return;
@@ -145,8 +145,8 @@ public final class RestoreCommand extends CallCommand {
                     "there is no sequencer to get a token floor from; name one with --sequencer"
                             + FLOOR_ADVICE.replace(";", ", or"));
         }
-        try (Assembly assembly = new Assembly(() -> false)) {
-            super.run(StoppedSequencer.launch(settings, directory, terminal(), assembly), directory);
+        try (Assembly components = new Assembly(() -> false)) {
+            super.run(StoppedSequencer.launch(settings, directory, terminal(), components), directory);
         }
     }
 

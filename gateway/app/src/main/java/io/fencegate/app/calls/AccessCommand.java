@@ -78,7 +78,7 @@ public final class AccessCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         final AccessRules rules = client.access().rules();
         if (rule == null) {
             list(rules);
@@ -104,7 +104,7 @@ public final class AccessCommand extends CallCommand {
                     String.format(ROW, known.principal(), NameText.printable(known.prefix()), labels(known.rights())));
         }
         if (rules.rules().isEmpty()) {
-            terminal().say("no access rules are set: every client has all rights");
+            terminal().printNotice("no access rules are set: every client has all rights");
         }
     }
 

@@ -61,7 +61,7 @@ public abstract class CallCommand implements Callable<Integer> {
     public static final String TICKET_VARIABLE = "FENCEGATE_TICKET";
 
     private final Terminal terminal;
-    private final Side side;
+    private final Side target;
 
     @Mixin
     private OutputOptions output;
@@ -72,9 +72,9 @@ public abstract class CallCommand implements Callable<Integer> {
     private Progress progress;
     private Configuration configuration;
 
-    protected CallCommand(final Terminal terminal, final Side side) {
+    protected CallCommand(final Terminal terminal, final Side target) {
         this.terminal = terminal;
-        this.side = side;
+        this.target = target;
     }
 
     @Override
@@ -89,7 +89,7 @@ public abstract class CallCommand implements Callable<Integer> {
     }
 
     /**
-     * Connects and calls {@link #ask}. A command that does not always need a connection overrides this.
+     * Connects and calls {@link #execute}. A command that does not always need a connection overrides this.
      *
      * @param directory the data directory
      * @return the exit code
@@ -98,17 +98,17 @@ public abstract class CallCommand implements Callable<Integer> {
         configuration = settings;
         final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
         requireEndpoints();
-        progress = Progress.begin(terminal, waitingFor());
-        try (MediaDriver driver = aeronDirectory.isPresent() ? null : Drivers.launchOwn(configuration);
+        progress = Progress.start(terminal, waitingFor());
+        try (MediaDriver driver = aeronDirectory.isPresent() ? null : Drivers.launchEmbedded(configuration);
                 FencegateClient client = FencegateClient.connect(clientConfig(
                         aeronDirectory.map(Path::toString).orElseGet(() -> driver.aeronDirectoryName())))) {
-            return ask(client);
+            return execute(client);
         } catch (final WriteUnansweredException inDoubt) {
             // Takes precedence over an unknown host, because the record may have been accepted.
             throw Refusals.of(inDoubt, options.directory(terminal));
-        } catch (final NotReachableException unreached) {
+        } catch (final NotReachableException unreachable) {
             Hosts.check(configuration);
-            throw Refusals.of(unreached, options.directory(terminal));
+            throw Refusals.of(unreachable, options.directory(terminal));
         } catch (final FencegateException refused) {
             explainRequiredSignature(refused);
             throw hasExternalToken()
@@ -128,7 +128,7 @@ public abstract class CallCommand implements Callable<Integer> {
     protected abstract void prepare();
 
     /** Sends the command's requests, prints the result and returns the exit code. */
-    protected abstract int ask(FencegateClient client);
+    protected abstract int execute(FencegateClient client);
 
     /** Returns the progress indicator. The command may update it, and closes it when it no longer waits. */
     protected final Progress progress() {
@@ -161,12 +161,12 @@ public abstract class CallCommand implements Callable<Integer> {
     /**
      * Warns if the round trip took longer than the TTL, so that the lease may already have expired.
      *
-     * @param askedNs when the lease was requested, by {@link System#nanoTime}
+     * @param startNs when the lease was requested, by {@link System#nanoTime}
      */
-    protected final void warnOfShortTime(final Duration ttl, final long askedNs) {
-        final long roundTripNs = System.nanoTime() - askedNs;
+    protected final void warnOfShortTtl(final Duration ttl, final long startNs) {
+        final long roundTripNs = System.nanoTime() - startNs;
         if (roundTripNs >= ttl.toNanos()) {
-            terminal.say("the lease may have expired already: its time to live is shorter than the round trip:"
+            terminal.printNotice("the lease may have expired already: its time to live is shorter than the round trip:"
                     + " ttlMs=" + ttl.toMillis() + " roundTripMs=" + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
                     + "; use a longer --ttl");
         }
@@ -241,11 +241,11 @@ public abstract class CallCommand implements Callable<Integer> {
     /**
      * Returns the exception to throw when no server responds.
      *
-     * @param facts {@code name=value} pairs for the message
+     * @param details {@code name=value} pairs for the message
      */
-    protected final CommandException unreachable(final String facts) {
+    protected final CommandException unreachable(final String details) {
         Hosts.check(configuration);
-        return Refusals.unreachable(facts, options.directory(terminal));
+        return Refusals.unreachable(details, options.directory(terminal));
     }
 
     /** Returns the issuer of a {@code --token} that has no {@code --issuer}. */
@@ -265,13 +265,13 @@ public abstract class CallCommand implements Callable<Integer> {
                         && login.refusal() == LoginRefusal.WRONG_CREDENTIALS
                 || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
         if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
-            terminal.say("client.signature.required=true: if the credentials are right, the server did not sign the"
+            terminal.printNotice("client.signature.required=true: if the credentials are right, the server did not sign the"
                     + " login; it may be an older release, have no credentials file, or be an impostor");
         }
     }
 
     private String waitingFor() {
-        return side == Side.GATEWAY
+        return target == Side.GATEWAY
                 ? "waiting for the gateway: channel=" + configuration.get(Settings.CLIENT_GATEWAY_CHANNEL)
                 : "waiting for the sequencer: endpoints=" + configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
     }
@@ -298,7 +298,7 @@ public abstract class CallCommand implements Callable<Integer> {
                     configuration.get(Settings.CLIENT_SEQUENCER_EGRESS));
         }
         final String channel = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
-        return side == Side.SEQUENCER || channel.isEmpty() ? config : config.withGateway(channel);
+        return target == Side.SEQUENCER || channel.isEmpty() ? config : config.withGateway(channel);
     }
 
     private Login login() {
@@ -328,18 +328,18 @@ public abstract class CallCommand implements Callable<Integer> {
     }
 
     private void requireEndpoints() {
-        final boolean known = side != Side.GATEWAY
+        final boolean known = target != Side.GATEWAY
                 ? !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
                 : !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
         if (!known
-                && side != Side.GATEWAY
+                && target != Side.GATEWAY
                 && configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "this command needs a sequencer, but tokens.issuer=" + configuration.get(Settings.TOKENS_ISSUER)
                             + "; take the lock there, and use: fencegate write --token");
         }
-        if (!known && side != Side.GATEWAY && options.hasRemoteUrl()) {
+        if (!known && target != Side.GATEWAY && options.hasRemoteUrl()) {
             throw new CommandException(ExitCode.USAGE, "the connection string names no sequencer; add its hosts");
         }
         if (!known && options.hasRemoteUrl()) {
@@ -359,7 +359,7 @@ public abstract class CallCommand implements Callable<Integer> {
                     ExitCode.NOT_REACHABLE,
                     "Fencegate is not running in dir=" + options.directory(terminal)
                             + "; start it with: fencegate up, or select a running system with --dir, --config or "
-                            + (side != Side.GATEWAY ? "--sequencer" : "--gateway (aeron:ipc also needs --aeron-dir)"));
+                            + (target != Side.GATEWAY ? "--sequencer" : "--gateway (aeron:ipc also needs --aeron-dir)"));
         }
     }
 }

@@ -74,7 +74,7 @@ public final class DeleteCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         if (given.isPresent()) {
             try (FencedWriter writer = client.open(given.get())) {
                 return delete(writer);

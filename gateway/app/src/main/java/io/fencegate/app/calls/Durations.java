@@ -24,8 +24,8 @@ public final class Durations {
     public static Duration read(final String option, final String text, final long minMs) {
         try {
             return Duration.ofMillis(Readers.durationMs(minMs, DAY_MS).read(text));
-        } catch (final IllegalArgumentException wrong) {
-            throw new CommandException(ExitCode.USAGE, option + "=" + text + ": " + wrong.getMessage());
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, option + "=" + text + ": " + invalid.getMessage());
         }
     }
 }

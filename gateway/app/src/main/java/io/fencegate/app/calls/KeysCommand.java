@@ -69,15 +69,15 @@ public final class KeysCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         try {
             final LiveKeys live = client.keys().live();
-            tell(action == null ? live : client.keys().change(change(live)));
+            printKeys(action == null ? live : client.keys().change(change(live)));
             return ExitCode.DONE.code();
         } catch (final LeaseRefusedException refused) {
             throw new CommandException(
                     ExitCode.REFUSED,
-                    sentence(refused.verdict()) + ": fingerprint=" + Shapes.fingerprint(fingerprint),
+                    explain(refused.verdict()) + ": fingerprint=" + Shapes.fingerprint(fingerprint),
                     new JsonObject()
                             .put("verdict", refused.verdict().name())
                             .put("fingerprint", Shapes.fingerprint(fingerprint)));
@@ -111,7 +111,7 @@ public final class KeysCommand extends CallCommand {
                                 + "; copy the file (seal.key.file) from a sequencer node"));
     }
 
-    private void tell(final LiveKeys live) {
+    private void printKeys(final LiveKeys live) {
         final List<String> fingerprints =
                 live.fingerprints().stream().map(Shapes::fingerprint).toList();
         print(
@@ -124,7 +124,7 @@ public final class KeysCommand extends CallCommand {
                         + live.retirementPosition());
     }
 
-    private static String sentence(final LeaseVerdict verdict) {
+    private static String explain(final LeaseVerdict verdict) {
         final String meaning = switch (verdict) {
             case BAD_KEY_SEAL -> "the change was not authenticated with the newest live key";
             case KEYS_CHANGED -> "the keys changed concurrently; list them and retry";

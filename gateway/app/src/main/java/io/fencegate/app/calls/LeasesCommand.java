@@ -46,7 +46,7 @@ public final class LeasesCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         if (!json()) {
             terminal()
                     .print(String.format(

@@ -65,25 +65,25 @@ public final class LimitsCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
-        final SequencerLimits now = client.limits().now();
-        tell(wanted.isEmpty() ? now : client.limits().change(changed(now)));
+    protected int execute(final FencegateClient client) {
+        final SequencerLimits current = client.limits().now();
+        printLimits(wanted.isEmpty() ? current : client.limits().change(changed(current)));
         return ExitCode.DONE.code();
     }
 
-    private SequencerLimits changed(final SequencerLimits now) {
-        SequencerLimits changed = now;
+    private SequencerLimits changed(final SequencerLimits current) {
+        SequencerLimits changed = current;
         for (final Map.Entry<LeaseLimit, Long> one : wanted.entrySet()) {
             changed = changed.with(one.getKey(), one.getValue());
         }
-        final String flaw = LeaseLimit.flaw(changed.values()::get);
-        if (flaw != null) {
-            throw new CommandException(ExitCode.USAGE, flaw);
+        final String error = LeaseLimit.flaw(changed.values()::get);
+        if (error != null) {
+            throw new CommandException(ExitCode.USAGE, error);
         }
         return changed;
     }
 
-    private void tell(final SequencerLimits limits) {
+    private void printLimits(final SequencerLimits limits) {
         final JsonObject json = new JsonObject().put("revision", limits.revision());
         final StringBuilder text = new StringBuilder("revision=").append(limits.revision());
         limits.values().forEach((limit, value) -> {

@@ -21,7 +21,7 @@ public final class NameArgument {
         if (!ResourceName.isValid(name) || Invocation.hasReplacedBytes(name)) {
             throw new CommandException(ExitCode.USAGE, "invalid resource name: " + ResourceName.RULE);
         }
-        NameText.normalizationWarning(name).ifPresent(terminal::say);
+        NameText.normalizationWarning(name).ifPresent(terminal::printNotice);
         return name;
     }
 }

@@ -46,7 +46,7 @@ public final class RaiseFloorCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         final Floor floor = client.healer().raiseFloor(token);
         final String verdict = floor.isRaised() ? "FLOOR_RAISED" : "FLOOR_KEPT";
         print(

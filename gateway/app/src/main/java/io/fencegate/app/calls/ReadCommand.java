@@ -114,7 +114,7 @@ public final class ReadCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         if (follow) {
             return follow(client);
         }
@@ -130,13 +130,13 @@ public final class ReadCommand extends CallCommand {
     }
 
     private int follow(final FencegateClient client) {
-        final Lifetime lifetime = Lifetime.begin();
+        final Lifetime shutdown = Lifetime.install();
         Progress waiting = progress();
         boolean isWaiting = true;
-        boolean hasBegun = false;
+        boolean hasStarted = false;
         try (RecordReplay replay = client.replay(all || from != null ? range : rangeFromLast(client))) {
             final long deadlineNs = System.nanoTime() + timeoutNs();
-            while (!lifetime.isOver()) {
+            while (!shutdown.isRequested()) {
                 if (replay.poll(this::print, POLL_LIMIT) == 0) {
                     terminal().flush();
                     LockSupport.parkNanos(IDLE_NS);
@@ -144,22 +144,22 @@ public final class ReadCommand extends CallCommand {
                 if (replay.isBegun() && isWaiting) {
                     waiting.close();
                     isWaiting = false;
-                    hasBegun = true;
+                    hasStarted = true;
                 } else if (!replay.isBegun() && !isWaiting) {
-                    waiting = Progress.begin(terminal(), "the gateway is unreachable; retrying");
+                    waiting = Progress.start(terminal(), "the gateway is unreachable; retrying");
                     isWaiting = true;
                 }
-                if (!hasBegun && deadlineNs - System.nanoTime() < 0) {
+                if (!hasStarted && deadlineNs - System.nanoTime() < 0) {
                     throw replay.unreachable();
                 }
             }
-        } catch (final OutputClosedException unread) {
+        } catch (final OutputClosedException closed) {
             return ExitCode.DONE.code();
         } finally {
             if (isWaiting) {
                 waiting.close();
             }
-            lifetime.close();
+            shutdown.close();
         }
         return ExitCode.DONE.code();
     }
@@ -195,7 +195,7 @@ public final class ReadCommand extends CallCommand {
         } else if (json != null) {
             print(json.put("deleted", true), payload);
         } else {
-            terminal().say("the resource was deleted: position=" + record.position());
+            terminal().printNotice("the resource was deleted: position=" + record.position());
         }
     }
 

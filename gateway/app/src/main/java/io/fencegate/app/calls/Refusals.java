@@ -41,8 +41,8 @@ final class Refusals {
         if (failure instanceof StaleTokenException stale) {
             return staleToken(stale);
         }
-        if (failure instanceof WrongIssuerException wrong) {
-            return wrongIssuer(wrong);
+        if (failure instanceof WrongIssuerException wrongIssuer) {
+            return wrongIssuer(wrongIssuer);
         }
         if (failure instanceof RefusedException refused) {
             return refused(refused);
@@ -56,21 +56,21 @@ final class Refusals {
         if (failure instanceof InDoubtException doubt) {
             return inDoubt(doubt);
         }
-        if (failure instanceof WriteUnansweredException unanswered) {
+        if (failure instanceof WriteUnansweredException noResponse) {
             return new CommandException(
                     ExitCode.NOT_REACHABLE,
-                    (unanswered.sequenceLast() > unanswered.sequence()
+                    (noResponse.sequenceLast() > noResponse.sequence()
                                     ? "writes were sent but got no response, so some or all may have"
                                             + " been accepted: "
                                     : "a write was sent but got no response, so it may have" + " been accepted: ")
-                            + facts(unanswered) + "; fencegate read shows the last accepted record",
+                            + detailsOf(noResponse) + "; fencegate read shows the last accepted record",
                     new JsonObject()
                             .put("inDoubt", true)
-                            .put("sequence", unanswered.sequence())
-                            .put("sequenceLast", unanswered.sequenceLast()));
+                            .put("sequence", noResponse.sequence())
+                            .put("sequenceLast", noResponse.sequenceLast()));
         }
         if (failure instanceof NotReachableException) {
-            return unreachable(facts(failure), directory);
+            return unreachable(detailsOf(failure), directory);
         }
         if (failure instanceof AcknowledgedWritesLostException) {
             return violation("acknowledgedWritesLost", failure, "the gateway has lost acknowledged writes", VERIFY);
@@ -89,12 +89,12 @@ final class Refusals {
     }
 
     /** Adds general advice, unless the details are full sentences, which have their own. */
-    static CommandException unreachable(final String facts, final Path directory) {
-        final String advice = facts.contains(". ")
+    static CommandException unreachable(final String fields, final Path directory) {
+        final String advice = fields.contains(". ")
                 ? ""
                 : "; check the host and port, and that Fencegate is running (for dir=" + directory
                         + ", start it with: fencegate up)";
-        return new CommandException(ExitCode.NOT_REACHABLE, "no response: " + facts + advice);
+        return new CommandException(ExitCode.NOT_REACHABLE, "no response: " + fields + advice);
     }
 
     /** Like {@link #of}, for an external token, which has no lease, term or serial. */
@@ -125,17 +125,17 @@ final class Refusals {
         return usual;
     }
 
-    private static CommandException wrongIssuer(final WrongIssuerException wrong) {
+    private static CommandException wrongIssuer(final WrongIssuerException wrongIssuer) {
         return new CommandException(
                 ExitCode.REFUSED,
-                "WRONG_ISSUER: the gateway enforces the tokens of another issuer: " + facts(wrong)
+                "WRONG_ISSUER: the gateway enforces the tokens of another issuer: " + detailsOf(wrongIssuer)
                         + "; check its tokens.issuer and this command's --issuer, or see Change the issuer in docs/external-tokens.md",
                 Shapes.putToken(
                                 new JsonObject()
-                                        .put("verdict", wrong.verdict().name())
-                                        .put("resource", wrong.resource()),
-                                wrong.token())
-                        .putExact("tokenHighest", wrong.tokenHighest()));
+                                        .put("verdict", wrongIssuer.verdict().name())
+                                        .put("resource", wrongIssuer.resource()),
+                                wrongIssuer.token())
+                        .putExact("tokenHighest", wrongIssuer.tokenHighest()));
     }
 
     private static CommandException staleToken(final StaleTokenException stale) {
@@ -183,14 +183,14 @@ final class Refusals {
             Shapes.putToken(details, refused.token());
         }
         final ExitCode exitCode = isTransient(refused.verdict()) ? ExitCode.NOT_REACHABLE : ExitCode.REFUSED;
-        return new CommandException(exitCode, sentence(refused.verdict()) + ": " + facts(refused), details);
+        return new CommandException(exitCode, explain(refused.verdict()) + ": " + detailsOf(refused), details);
     }
 
     private static boolean isTransient(final Verdict verdict) {
         return verdict == Verdict.RECOVERING || verdict == Verdict.OVERLOADED;
     }
 
-    private static String sentence(final Verdict verdict) {
+    private static String explain(final Verdict verdict) {
         final String meaning = switch (verdict) {
             case BAD_SEAL ->
                 "the ticket's seal matches none of the gateway's keys:"
@@ -222,12 +222,12 @@ final class Refusals {
     private static CommandException leaseRefused(final LeaseRefusedException refused) {
         final JsonObject details =
                 new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
-        String meaning = sentence(refused.verdict());
+        String meaning = explain(refused.verdict());
         String more = "";
         if (refused instanceof LeaseLostException lost) {
             Shapes.putToken(details, lost.ourToken()).put("end", lost.end().name());
             putHolder(details, lost.currentHolder(), lost.identity());
-            meaning = refused.verdict() + ": " + ended(lost.end());
+            meaning = refused.verdict() + ": " + describeEnd(lost.end());
             more = (lost.currentToken() == 0 ? "; nobody holds it now" : "; another client holds it now")
                     + "; acquire a new lease to continue";
         }
@@ -257,7 +257,7 @@ final class Refusals {
             details.put("name", refused.name());
         }
         return new CommandException(
-                ExitCode.REFUSED, refused.refusal() + ": " + meaning + ": " + facts(refused), details);
+                ExitCode.REFUSED, refused.refusal() + ": " + meaning + ": " + detailsOf(refused), details);
     }
 
     private static void putHolder(final JsonObject details, final long holder, final HolderIdentity identity) {
@@ -266,7 +266,7 @@ final class Refusals {
         }
     }
 
-    private static String ended(final LeaseEnd end) {
+    private static String describeEnd(final LeaseEnd end) {
         return switch (end) {
             case UNKNOWN ->
                 "the sequencer does not know this lease: it ended long ago, or the ticket comes"
@@ -278,11 +278,11 @@ final class Refusals {
     }
 
     /** Returns the exception's details without the final full stop. */
-    private static String facts(final FencegateException failure) {
+    private static String detailsOf(final FencegateException failure) {
         return failure.details().replaceFirst("\\.$", "");
     }
 
-    private static String sentence(final LeaseVerdict verdict) {
+    private static String explain(final LeaseVerdict verdict) {
         final String meaning = switch (verdict) {
             case DENIED -> "another client holds the lease";
             case WAIT_TIMED_OUT -> "another client still held the lease when the wait timed out";
@@ -311,7 +311,7 @@ final class Refusals {
     private static CommandException inDoubt(final InDoubtException doubt) {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "in doubt: writes got no response, and a retry was refused: " + facts(doubt)
+                "in doubt: writes got no response, and a retry was refused: " + detailsOf(doubt)
                         + "; check whether they were accepted with: fencegate audit",
                 Shapes.putToken(
                                 new JsonObject()
@@ -325,10 +325,10 @@ final class Refusals {
     }
 
     private static CommandException violation(
-            final String kind, final FencegateException failure, final String sentence, final String advice) {
+            final String kind, final FencegateException failure, final String message, final String advice) {
         return new CommandException(
                 ExitCode.VIOLATION,
-                sentence + ": " + facts(failure) + "; " + advice,
+                message + ": " + detailsOf(failure) + "; " + advice,
                 new JsonObject().put("violation", kind));
     }
 }

@@ -47,7 +47,7 @@ public final class ReleaseCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         client.release(grant);
         print(
                 Shapes.putToken(

@@ -53,10 +53,10 @@ public final class RenewCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
-        final long askedNs = System.nanoTime();
+    protected int execute(final FencegateClient client) {
+        final long startNs = System.nanoTime();
         final Lease lease = client.renew(grant, timeToLive);
-        warnOfShortTime(timeToLive, askedNs);
+        warnOfShortTtl(timeToLive, startNs);
         print(Shapes.lease("RENEWED", lease), lease.ticket());
         return ExitCode.DONE.code();
     }

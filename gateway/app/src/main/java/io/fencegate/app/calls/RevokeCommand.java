@@ -50,7 +50,7 @@ public final class RevokeCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         final Revocation revocation = client.revoke(name);
         final JsonObject json = new JsonObject()
                 .put("verdict", "REVOKED")
@@ -71,8 +71,8 @@ public final class RevokeCommand extends CallCommand {
                             + ": older tokens are now refused");
         } else {
             terminal()
-                    .say("the old holder was not fenced, because client.gateway.channel is not set:"
-                            + " it can write until a newer grant is opened" + fenceYourself(revocation));
+                    .printNotice("the old holder was not fenced, because client.gateway.channel is not set:"
+                            + " it can write until a newer grant is opened" + fencingAdvice(revocation));
             print(json.put("fenced", false), revoked);
         }
         return ExitCode.DONE.code();
@@ -80,7 +80,7 @@ public final class RevokeCommand extends CallCommand {
 
     /** Opens the resource and returns the fence. If a newer grant opened it first, the old holder is fenced too. */
     private long fence(final FencegateClient client, final Revocation revocation) {
-        progress().now("revoked at the sequencer; waiting for the gateway");
+        progress().update("revoked at the sequencer; waiting for the gateway");
         try {
             client.open(revocation.grant()).close();
             return revocation.grant().token();
@@ -92,7 +92,7 @@ public final class RevokeCommand extends CallCommand {
                     "revoked at the sequencer, but not fenced at the gateway: resource=" + name + " reason="
                             + failure.details() + adviceOn(failure)
                             + "; the old holder can write until a newer grant is opened"
-                            + fenceYourself(revocation),
+                            + fencingAdvice(revocation),
                     new JsonObject()
                             .put("verdict", "REVOKED")
                             .put("resource", name)
@@ -103,7 +103,7 @@ public final class RevokeCommand extends CallCommand {
         }
     }
 
-    private String fenceYourself(final Revocation revocation) {
+    private String fencingAdvice(final Revocation revocation) {
         return "; to fence it: fencegate write " + name + " --ticket " + Ticket.format(revocation.grant())
                 + " </dev/null";
     }

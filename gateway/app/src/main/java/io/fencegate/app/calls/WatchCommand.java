@@ -68,12 +68,12 @@ public final class WatchCommand extends CallCommand implements WatchListener {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
-        final Lifetime lifetime = Lifetime.begin();
+    protected int execute(final FencegateClient client) {
+        final Lifetime shutdown = Lifetime.install();
         final LeaseWatch watch = client.watch(prefix, this);
         try {
             final long deadlineNs = System.nanoTime() + timeoutNs();
-            while (!lifetime.isOver() && refused == null) {
+            while (!shutdown.isRequested() && refused == null) {
                 if (client.poll() == 0) {
                     LockSupport.parkNanos(IDLE_NS);
                 }
@@ -84,12 +84,12 @@ public final class WatchCommand extends CallCommand implements WatchListener {
                     throw unreachable("unreachable=sequencer prefix=" + prefix);
                 }
             }
-        } catch (final OutputClosedException unread) {
+        } catch (final OutputClosedException closed) {
             return ExitCode.DONE.code();
         } finally {
-            resumed();
+            closeInterruption();
             watch.close();
-            lifetime.close();
+            shutdown.close();
         }
         if (refused != null) {
             throw new LeaseRefusedException(refused, prefix, 0);
@@ -99,7 +99,7 @@ public final class WatchCommand extends CallCommand implements WatchListener {
 
     @Override
     public void onWatching(final long revision) {
-        resumed();
+        closeInterruption();
         hasWatched = true;
         print(new JsonObject().put("kind", "WATCHING").put("revision", revision), "WATCHING revision=" + revision);
     }
@@ -129,7 +129,7 @@ public final class WatchCommand extends CallCommand implements WatchListener {
                 new JsonObject().put("kind", "GAP"),
                 terminal().screen().out(Paint.YELLOW, "GAP") + " events may have been missed; see: fencegate leases");
         if (interruption == null) {
-            interruption = Progress.begin(terminal(), "the sequencer is unreachable; retrying");
+            interruption = Progress.start(terminal(), "the sequencer is unreachable; retrying");
         }
     }
 
@@ -138,7 +138,7 @@ public final class WatchCommand extends CallCommand implements WatchListener {
         refused = verdict;
     }
 
-    private void resumed() {
+    private void closeInterruption() {
         if (interruption != null) {
             interruption.close();
             interruption = null;

@@ -92,11 +92,11 @@ public final class WriteCommand extends CallCommand {
     }
 
     @Override
-    protected int ask(final FencegateClient client) {
+    protected int execute(final FencegateClient client) {
         try (FencedWriter writer =
                 hasSequencer() && !hasExternalToken() ? client.openOrHeal(grant) : client.open(grant)) {
             progress().close();
-            tellIfHealed(writer.grant());
+            reportIfHealed(writer.grant());
             payloadLengthMax = writer.payloadLengthMax();
             final ReceiptPrinter receipts = new ReceiptPrinter(terminal().out(), grant, json());
             if (files.isEmpty()) {
@@ -109,7 +109,7 @@ public final class WriteCommand extends CallCommand {
             }
             if (receipts.count() == 0) {
                 terminal()
-                        .say("opened resource=" + name + " token=" + Shapes.token(grant)
+                        .printNotice("opened resource=" + name + " token=" + Shapes.token(grant)
                                 + ", and wrote nothing: the input was empty");
             }
             return ExitCode.DONE.code();
@@ -119,14 +119,14 @@ public final class WriteCommand extends CallCommand {
     }
 
     /** Prints the new ticket if healing has replaced the one that was given. */
-    private void tellIfHealed(final Grant opened) {
+    private void reportIfHealed(final Grant opened) {
         if (opened.token() == grant.token()) {
             return;
         }
         grant = opened;
         final String ticket = Ticket.format(opened);
         terminal()
-                .say("the gateway no longer accepts the ticket's token, as happens after a gateway"
+                .printNotice("the gateway no longer accepts the ticket's token, as happens after a gateway"
                         + " restore (--floor) or a sequencer rebuild, or when newer fences were reclaimed;"
                         + " the lease was released and acquired again; use the new ticket: " + ticket);
         print(

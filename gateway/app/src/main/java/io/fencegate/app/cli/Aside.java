@@ -7,19 +7,19 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Prints on a background thread, for threads that must not block on a stopped terminal or a full pipe. Up to
- * {@value #WAITING_MAX} messages are queued, and further ones are dropped.
+ * {@value #QUEUED_MAX} messages are queued, and further ones are dropped.
  *
  * <p>Thread-safe.
  */
 public final class Aside {
-    private static final int WAITING_MAX = 1_000;
+    private static final int QUEUED_MAX = 1_000;
 
-    private static final ThreadPoolExecutor VOICE = new ThreadPoolExecutor(
+    private static final ThreadPoolExecutor EXECUTOR = new ThreadPoolExecutor(
             1,
             1,
             1,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
+            new ArrayBlockingQueue<>(QUEUED_MAX),
             task -> {
                 final Thread thread = new Thread(task, "aside");
                 thread.setDaemon(true);
@@ -28,20 +28,20 @@ public final class Aside {
             new ThreadPoolExecutor.DiscardPolicy());
 
     static {
-        VOICE.allowCoreThreadTimeOut(true);
+        EXECUTOR.allowCoreThreadTimeOut(true);
     }
 
     private Aside() {}
 
     /** Queues a task that prints a message. */
-    public static void say(final Runnable saying) {
-        VOICE.execute(saying);
+    public static void submit(final Runnable printer) {
+        EXECUTOR.execute(printer);
     }
 
     /** Waits up to a second for the messages that are queued. */
     static void flush() {
         final CountDownLatch written = new CountDownLatch(1);
-        VOICE.execute(written::countDown);
+        EXECUTOR.execute(written::countDown);
         try {
             written.await(1, TimeUnit.SECONDS);
         } catch (final InterruptedException interrupted) {

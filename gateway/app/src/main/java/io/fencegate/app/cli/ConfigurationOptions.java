@@ -87,10 +87,10 @@ public final class ConfigurationOptions {
         sources.add(Source.texts("--set", settings));
         sources.add(new Source("flag", flags));
         NativeDirectory.choose(terminal.environment(), directory(terminal));
-        final Configuration configuration = checked(sources);
+        final Configuration configuration = validate(sources);
         for (final Setting<?> setting : configuration.settings()) {
             if (ValueSyntax.isLiteralPath(setting.name(), configuration.text(setting))) {
-                terminal.say(setting.name() + " is taken literally, because a path of exactly that name exists: "
+                terminal.printNotice(setting.name() + " is taken literally, because a path of exactly that name exists: "
                         + Path.of(configuration.text(setting)).toAbsolutePath());
             }
         }
@@ -117,16 +117,16 @@ public final class ConfigurationOptions {
         return command.applyAsInt(configuration);
     }
 
-    private static Configuration checked(final List<Source> sources) {
+    private static Configuration validate(final List<Source> sources) {
         final Properties before = (Properties) System.getProperties().clone();
         try {
             AeronSettings.apply(sources);
             final Configuration configuration = Configuration.of(Settings.all(), sources);
             Contradictions.check(configuration);
             return configuration;
-        } catch (final ConfigurationException wrong) {
+        } catch (final ConfigurationException invalid) {
             System.setProperties(before);
-            throw wrong;
+            throw invalid;
         }
     }
 
@@ -134,7 +134,7 @@ public final class ConfigurationOptions {
     public static void print(final Configuration configuration, final Terminal terminal, final boolean json) {
         final List<Setting<?>> shown = new ArrayList<>();
         for (final Setting<?> setting : configuration.settings()) {
-            if (!AeronSettings.isAerons(setting.name())
+            if (!AeronSettings.isAeronSetting(setting.name())
                     || !configuration.origin(setting).equals(Configuration.DEFAULT_ORIGIN)) {
                 shown.add(setting);
             }
@@ -158,7 +158,7 @@ public final class ConfigurationOptions {
                 terminal.print(String.format("%-44s # %s; %s", line, origin, setting.help()));
             }
         }
-        terminal.say("not shown: " + (configuration.settings().size() - shown.size())
+        terminal.printNotice("not shown: " + (configuration.settings().size() - shown.size())
                 + " aeron.* settings that are not set");
     }
 

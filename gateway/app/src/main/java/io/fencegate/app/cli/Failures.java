@@ -35,11 +35,11 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     }
 
     @Override
-    public int handleParseException(final ParameterException wrong, final String[] args) {
-        final String command = wrong.getCommandLine().getCommandSpec().qualifiedName(" ");
+    public int handleParseException(final ParameterException invalid, final String[] args) {
+        final String command = invalid.getCommandLine().getCommandSpec().qualifiedName(" ");
         return report(
                 ExitCode.USAGE,
-                withRange(sentence(wrong.getMessage())) + suggestion(wrong) + "; see: " + command + " --help",
+                withRange(oneLine(invalid.getMessage())) + suggestion(invalid) + "; see: " + command + " --help",
                 null,
                 wantsJson(Arrays.asList(args)));
     }
@@ -59,8 +59,8 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         if (failure instanceof CommandException ended) {
             return report(ended.exitCode(), ended.getMessage(), ended.details(), json);
         }
-        if (failure instanceof ConfigurationException wrong) {
-            return report(ExitCode.USAGE, wrong.getMessage(), null, json);
+        if (failure instanceof ConfigurationException invalid) {
+            return report(ExitCode.USAGE, invalid.getMessage(), null, json);
         }
         // Chronicle keeps only the text of the error.
         if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
@@ -96,7 +96,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
         }
         final boolean hasReason =
                 cause instanceof FileSystemException file ? file.getReason() != null : cause.getMessage() != null;
-        return hasReason ? sentence(cause.getMessage()) : describe(cause);
+        return hasReason ? oneLine(cause.getMessage()) : describe(cause);
     }
 
     /** Returns the types and messages of a failure and its causes, on one line. */
@@ -107,7 +107,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
             text.append(depth == 0 ? "" : ", caused by ")
                     .append(cause.getClass().getSimpleName());
             if (cause.getMessage() != null) {
-                text.append(": ").append(sentence(cause.getMessage()));
+                text.append(": ").append(oneLine(cause.getMessage()));
             }
         }
         return text.toString();
@@ -116,8 +116,8 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     private int report(final ExitCode code, final String text, final JsonObject details, final boolean json) {
         // Hide the secret: a misplaced connection string is quoted in errors like any other argument.
         final String message = NameText.printable(URL_LOGIN.matcher(text).replaceAll("$1***@"));
-        final boolean isTold = json && details != null && isPrinted(details.put("message", message));
-        if (json && !isTold) {
+        final boolean isPrinted = json && details != null && tryPrint(details.put("message", message));
+        if (json && !isPrinted) {
             final String line = new JsonObject()
                     .put("error", code.name())
                     .put("exitCode", code.code())
@@ -126,17 +126,17 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
             terminal.err().println(line);
             terminal.err().flush();
         } else {
-            terminal.complain(message);
+            terminal.printError(message);
         }
         return code.code();
     }
 
     /** Returns false if the output is closed, which must not replace the failure's exit code. */
-    private boolean isPrinted(final JsonObject details) {
+    private boolean tryPrint(final JsonObject details) {
         try {
             terminal.print(details.toString());
             return true;
-        } catch (final OutputClosedException unread) {
+        } catch (final OutputClosedException closed) {
             return false;
         }
     }
@@ -158,15 +158,15 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
                 .replace("is not a long", "is not a whole number up to " + Long.MAX_VALUE);
     }
 
-    private static String suggestion(final ParameterException wrong) {
-        if (wrong instanceof UnmatchedArgumentException unmatched
+    private static String suggestion(final ParameterException invalid) {
+        if (invalid instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getSuggestions().isEmpty()) {
             return ", did you mean " + String.join(" or ", unmatched.getSuggestions()) + "?";
         }
         return "";
     }
 
-    private static String sentence(final String message) {
+    private static String oneLine(final String message) {
         return message == null ? "" : message.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

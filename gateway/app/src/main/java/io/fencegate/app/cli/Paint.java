@@ -20,7 +20,7 @@ public enum Paint {
     }
 
     /** Returns one line of text between this style's escape sequences. */
-    String on(final String text) {
+    String apply(final String text) {
         return "\033[" + code + "m" + text + "\033[0m";
     }
 }

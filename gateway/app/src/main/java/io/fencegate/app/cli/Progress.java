@@ -12,34 +12,34 @@ import java.util.concurrent.TimeUnit;
 public final class Progress implements AutoCloseable {
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long REPAINT_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final String ERASED = "\r\033[K";
+    private static final String ERASE_LINE = "\r\033[K";
 
     private final Terminal terminal;
     private final Object lock = new Object();
-    private final long beginNs = System.nanoTime();
+    private final long startNs = System.nanoTime();
     private final long quietNs;
-    private String what;
+    private String message;
     private boolean isShown;
     private boolean isClosed;
 
-    private Progress(final Terminal terminal, final String what, final long quietNs) {
+    private Progress(final Terminal terminal, final String message, final long quietNs) {
         this.terminal = terminal;
-        this.what = what;
+        this.message = message;
         this.quietNs = quietNs;
     }
 
     /**
      * Starts an indicator, which the caller closes when the wait ends.
      *
-     * @param what the message, such as "waiting for the gateway"
+     * @param message the message, such as "waiting for the gateway"
      */
-    public static Progress begin(final Terminal terminal, final String what) {
-        return begin(terminal, what, QUIET_NS);
+    public static Progress start(final Terminal terminal, final String message) {
+        return start(terminal, message, QUIET_NS);
     }
 
     /** Starts an indicator that appears after {@code quietNs}. */
-    static Progress begin(final Terminal terminal, final String what, final long quietNs) {
-        final Progress progress = new Progress(terminal, what, quietNs);
+    static Progress start(final Terminal terminal, final String message, final long quietNs) {
+        final Progress progress = new Progress(terminal, message, quietNs);
         final Thread thread = new Thread(progress::show, "progress");
         thread.setDaemon(true);
         thread.start();
@@ -47,9 +47,9 @@ public final class Progress implements AutoCloseable {
     }
 
     /** Replaces the message. */
-    public void now(final String next) {
+    public void update(final String next) {
         synchronized (lock) {
-            what = NameText.printable(next);
+            message = NameText.printable(next);
         }
     }
 
@@ -60,7 +60,7 @@ public final class Progress implements AutoCloseable {
             isClosed = true;
             lock.notifyAll();
             if (isShown && terminal.screen().errIsTerminal()) {
-                terminal.err().print(ERASED);
+                terminal.err().print(ERASE_LINE);
                 terminal.err().flush();
             }
         }
@@ -72,11 +72,11 @@ public final class Progress implements AutoCloseable {
                 await(quietNs);
                 while (!isClosed) {
                     if (!terminal.screen().errIsTerminal()) {
-                        terminal.say(what);
+                        terminal.printNotice(message);
                         return;
                     }
-                    final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNs);
-                    terminal.err().print(ERASED + terminal.screen().err(Paint.FAINT, what + " (" + seconds + " s)"));
+                    final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+                    terminal.err().print(ERASE_LINE + terminal.screen().err(Paint.FAINT, message + " (" + seconds + " s)"));
                     terminal.err().flush();
                     isShown = true;
                     await(REPAINT_NS);

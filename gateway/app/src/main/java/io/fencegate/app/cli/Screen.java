@@ -33,13 +33,13 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
     }
 
     /** Styles one line for standard output, if that is coloured. */
-    public String out(final Paint paint, final String text) {
-        return outHasColors ? paint.on(text) : text;
+    public String out(final Paint style, final String text) {
+        return outHasColors ? style.apply(text) : text;
     }
 
     /** Styles one line for standard error, if that is coloured. */
-    public String err(final Paint paint, final String text) {
-        return errHasColors ? paint.on(text) : text;
+    public String err(final Paint style, final String text) {
+        return errHasColors ? style.apply(text) : text;
     }
 
     /** Uses {@code /proc} if possible, because the JVM cannot check a single stream. */

@@ -58,7 +58,7 @@ public final class ServerLog implements AutoCloseable {
         final ServerLog log = current;
         if (log != null) {
             final String line = log.line(level, message);
-            Aside.say(() -> log.err.println(line));
+            Aside.submit(() -> log.err.println(line));
         }
     }
 

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 final class StandardOutput extends FileOutputStream {
     private static final Path SELF = Path.of("/proc/self/fd/1");
 
-    private volatile boolean isTold;
+    private volatile boolean isReported;
 
     StandardOutput() {
         super(FileDescriptor.out);
@@ -26,8 +26,8 @@ final class StandardOutput extends FileOutputStream {
         try {
             super.write(bytes, offset, length);
         } catch (final IOException refused) {
-            if (!isTold && !isReadByOthers()) {
-                isTold = true;
+            if (!isReported && !isPipeOrSocket()) {
+                isReported = true;
                 System.err.println("fencegate: standard output cannot be written: " + refused.getMessage());
             }
             throw refused;
@@ -35,7 +35,7 @@ final class StandardOutput extends FileOutputStream {
     }
 
     /** Inspects the descriptor, because the error message for a broken pipe depends on the locale. */
-    private static boolean isReadByOthers() {
+    private static boolean isPipeOrSocket() {
         try {
             return Files.readSymbolicLink(SELF).toString().matches("(pipe|socket):.*");
         } catch (final IOException | UnsupportedOperationException unknown) {

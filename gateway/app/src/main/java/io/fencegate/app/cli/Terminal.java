@@ -60,17 +60,17 @@ public record Terminal(
     }
 
     /** Prints a message on standard error, as a log line if a {@link ServerLog} is open. */
-    public void say(final String message) {
+    public void printNotice(final String message) {
         ServerLog.write(err, Level.INFO, message);
     }
 
-    /** Like {@link #say}, but on a background thread, for callers that must not block. */
-    public void sayAside(final String message) {
-        Aside.say(() -> say(message));
+    /** Like {@link #printNotice}, but on a background thread, for callers that must not block. */
+    public void printNoticeAsync(final String message) {
+        Aside.submit(() -> printNotice(message));
     }
 
     /** Prints an error message on standard error. */
-    public void complain(final String message) {
+    public void printError(final String message) {
         err.println(screen.err(Paint.RED, "fencegate:") + " " + NameText.printable(message));
         err.flush();
     }

@@ -52,7 +52,7 @@ public final class AeronSettings {
     }
 
     /** Returns whether a setting is passed on to Aeron. */
-    public static boolean isAerons(final String name) {
+    public static boolean isAeronSetting(final String name) {
         return name.startsWith(PREFIX);
     }
 
@@ -65,7 +65,7 @@ public final class AeronSettings {
     public static void apply(final List<Source> sources) {
         for (final Source source : sources) {
             source.values().forEach((name, text) -> {
-                if (isAerons(name) && !text.isEmpty()) {
+                if (isAeronSetting(name) && !text.isEmpty()) {
                     System.setProperty(name, text);
                 }
             });

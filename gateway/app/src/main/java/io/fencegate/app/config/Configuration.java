@@ -30,30 +30,30 @@ public final class Configuration {
     public static Configuration of(final List<Setting<?>> settings, final List<Source> sources) {
         final Map<String, Setting<?>> byName = new LinkedHashMap<>();
         final Map<Setting<?>, Entry> entries = new LinkedHashMap<>();
-        final List<String> mistakes = new ArrayList<>();
+        final List<String> errors = new ArrayList<>();
         for (final Setting<?> setting : settings) {
             if (byName.put(setting.name(), setting) != null) {
                 throw new IllegalStateException("setting declared twice: name=" + setting.name());
             }
-            entries.put(setting, Entry.of(setting, setting.fallback(), DEFAULT_ORIGIN));
+            entries.put(setting, Entry.of(setting, setting.defaultText(), DEFAULT_ORIGIN));
         }
         for (final Source source : sources) {
             source.values().forEach((name, text) -> {
                 final Setting<?> setting = byName.get(name);
                 if (setting == null) {
-                    mistakes.add("unknown setting: " + name + " (" + source.origin() + ")"
+                    errors.add("unknown setting: " + name + " (" + source.origin() + ")"
                             + nearest(name, byName.keySet().stream().toList()));
                     return;
                 }
                 try {
                     entries.put(setting, Entry.of(setting, text, source.origin()));
-                } catch (final IllegalArgumentException wrong) {
-                    mistakes.add(name + "=" + text + " (" + source.origin() + "): " + wrong.getMessage());
+                } catch (final IllegalArgumentException invalid) {
+                    errors.add(name + "=" + text + " (" + source.origin() + "): " + invalid.getMessage());
                 }
             });
         }
-        if (!mistakes.isEmpty()) {
-            throw new ConfigurationException(ConfigurationException.list("; ", mistakes));
+        if (!errors.isEmpty()) {
+            throw new ConfigurationException(ConfigurationException.list("; ", errors));
         }
         return new Configuration(entries);
     }

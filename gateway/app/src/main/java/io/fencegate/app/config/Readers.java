@@ -107,7 +107,7 @@ public final class Readers {
     }
 
     /** Reads {@code true}, {@code yes} or {@code on}, and {@code false}, {@code no} or {@code off}. */
-    public static SettingReader<Boolean> yesNo() {
+    public static SettingReader<Boolean> bool() {
         return text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off" -> false;
@@ -199,8 +199,8 @@ public final class Readers {
 
     /** Reads an optional value, which is absent if the text is empty. */
     public static <T> SettingReader<Optional<T>> optional(final SettingReader<T> reader) {
-        final Function<String, Optional<T>> whereThere = text -> Optional.of(reader.read(text));
-        return text -> text.isEmpty() ? Optional.empty() : whereThere.apply(text);
+        final Function<String, Optional<T>> present = text -> Optional.of(reader.read(text));
+        return text -> text.isEmpty() ? Optional.empty() : present.apply(text);
     }
 
     /** Formats a duration so that {@link #durationMs} can read it. */

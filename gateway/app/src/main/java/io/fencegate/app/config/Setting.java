@@ -4,17 +4,17 @@ package io.fencegate.app.config;
  * The declaration of one setting. Immutable.
  *
  * @param name unique; lowerCamelCase words joined by dots
- * @param fallback the text of the default value
+ * @param defaultText the text of the default value
  * @param reader parses and validates the text
  * @param help what the setting does, and its unit
  * @param <T> the value's type
  */
-public record Setting<T>(String name, String fallback, SettingReader<T> reader, String help) {
+public record Setting<T>(String name, String defaultText, SettingReader<T> reader, String help) {
     /** Checks that the name and help are not empty, and that the default is valid. */
     public Setting {
         if (name.isEmpty() || help.isEmpty()) {
             throw new IllegalArgumentException("a setting needs a name and a help text: name=" + name);
         }
-        reader.read(fallback);
+        reader.read(defaultText);
     }
 }

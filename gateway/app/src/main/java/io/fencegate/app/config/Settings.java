@@ -125,7 +125,7 @@ public final class Settings {
             "UDP host:port on which the gateway receives requests."
                     + " Set it together with gateway.udp.answers. Empty: local IPC clients only.");
 
-    public static final Setting<Optional<String>> GATEWAY_UDP_ANSWERS = new Setting<>(
+    public static final Setting<Optional<String>> GATEWAY_UDP_RESPONSES = new Setting<>(
             "gateway.udp.answers",
             "",
             Readers.optional(Readers.endpoint()),
@@ -393,7 +393,7 @@ public final class Settings {
     public static final Setting<Boolean> CLIENT_SIGNATURE_REQUIRED = new Setting<>(
             "client.signature.required",
             "false",
-            Readers.yesNo(),
+            Readers.bool(),
             "If true, a client refuses a sequencer or gateway that does not sign the login."
                     + " Needs client.credentials.file.");
 
@@ -438,7 +438,7 @@ public final class Settings {
                 JOURNAL_RETAIN_AGE,
                 PAYLOAD_LENGTH_MAX,
                 GATEWAY_UDP_REQUESTS,
-                GATEWAY_UDP_ANSWERS,
+                GATEWAY_UDP_RESPONSES,
                 GATEWAY_NODES,
                 GATEWAY_MEMBERS,
                 GATEWAY_SNAPSHOT_LENGTH,

@@ -84,7 +84,7 @@ public record Source(String origin, Map<String, String> values) {
     public static Source systemProperties(final Properties properties) {
         final Map<String, String> values = new LinkedHashMap<>();
         for (final String property : properties.stringPropertyNames()) {
-            if (AeronSettings.isAerons(property)) {
+            if (AeronSettings.isAeronSetting(property)) {
                 values.put(property, properties.getProperty(property).trim());
             } else if (property.startsWith(PROPERTY_PREFIX)) {
                 final String name = property.substring(PROPERTY_PREFIX.length());

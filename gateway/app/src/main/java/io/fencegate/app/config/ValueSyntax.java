@@ -43,9 +43,9 @@ public final class ValueSyntax {
                 throw new IllegalArgumentException("cannot distinguish the path from a comment;"
                         + " quote the path, or move the comment to its own line");
             }
-            return isPath && AeronSettings.isAerons(name) ? path(value).toString() : value;
-        } catch (final IllegalArgumentException wrong) {
-            throw new ConfigurationException(name + "=" + text + " (" + origin + "): " + wrong.getMessage());
+            return isPath && AeronSettings.isAeronSetting(name) ? path(value).toString() : value;
+        } catch (final IllegalArgumentException invalid) {
+            throw new ConfigurationException(name + "=" + text + " (" + origin + "): " + invalid.getMessage());
         }
     }
 

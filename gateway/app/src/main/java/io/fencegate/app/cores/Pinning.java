@@ -116,12 +116,12 @@ public final class Pinning {
         for (int pass = 0; pass < PASSES_MAX; pass++) {
             final List<Task> tasks = threads.list();
             misplaced = tasks.stream()
-                    .filter(task -> !task.cpus().equals(placeOf(task)))
+                    .filter(task -> !task.cpus().equals(coresOf(task)))
                     .toList();
             if (misplaced.isEmpty() && tasks.stream().anyMatch(Pinning::isEventLoop) == hasEventLoop) {
                 return describe(tasks);
             }
-            misplaced.forEach(task -> threads.tryMove(task.id(), placeOf(task)));
+            misplaced.forEach(task -> threads.tryMove(task.id(), coresOf(task)));
         }
         throw new CommandException(
                 ExitCode.USAGE,
@@ -131,7 +131,7 @@ public final class Pinning {
                         + "; allow sched_setaffinity on these cores, or use --profile laptop");
     }
 
-    private Set<Integer> placeOf(final Task task) {
+    private Set<Integer> coresOf(final Task task) {
         if (isEventLoop(task)) {
             return Set.of(plan.eventLoop().id());
         }

@@ -22,8 +22,8 @@ final class Cast {
     private static final long WAIT_B_MS = 30_000;
     private static final int LINES = 3;
 
-    private final Stage stage;
-    private final Timeline timeline;
+    private final Stage deployment;
+    private final Timeline report;
     private final Role sequencer;
     private final Role driver;
     private final List<String> acknowledged = new ArrayList<>();
@@ -33,20 +33,20 @@ final class Cast {
     private long tokenB;
     private Facts lastOfB;
 
-    Cast(final Stage stage, final Timeline timeline, final Role sequencer, final Role driver) {
-        this.stage = stage;
-        this.timeline = timeline;
+    Cast(final Stage deployment, final Timeline report, final Role sequencer, final Role driver) {
+        this.deployment = deployment;
+        this.report = report;
         this.sequencer = sequencer;
         this.driver = driver;
     }
 
     /** Starts both clients. {@code storage} is the gateway's channel, or the port of a {@link NaiveStorage}. */
-    void enter(final String storage) {
+    void startClients(final String storage) {
         final String aeronDirectory = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
         final String endpoints = sequencer.endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        clientA = stage.startActor("client A", DemoClient.class, aeronDirectory, endpoints, storage, "client A");
-        clientB = stage.startActor("client B", DemoClient.class, aeronDirectory, endpoints, storage, "client B");
-        timeline.tell(
+        clientA = deployment.startWorker("client A", DemoClient.class, aeronDirectory, endpoints, storage, "client A");
+        clientB = deployment.startWorker("client B", DemoClient.class, aeronDirectory, endpoints, storage, "client B");
+        report.step(
                 "clients",
                 "A pid=" + clientA.process().pid() + " clientId="
                         + clientA.ready().text("clientId") + "; B pid="
@@ -55,54 +55,54 @@ final class Cast {
     }
 
     /** Client A acquires the lease, writes, and is paused before its next write. */
-    void firstHolder() {
-        final Facts granted = clientA.demand(acquire(TTL_A_MS, 0), "granted");
+    void runFirstHolder() {
+        final Facts granted = clientA.call(acquire(TTL_A_MS, 0), "granted");
         tokenA = granted.number("token");
-        timeline.tell(
+        report.step(
                 "client A",
                 "acquires the lease on '" + RESOURCE + "' for " + TTL_A_MS / 1000.0 + " s: token "
                         + Shapes.token(tokenA));
-        clientA.demand(Facts.of("open"), "opened");
+        clientA.call(Facts.of("open"), "opened");
         for (int i = 1; i <= LINES; i++) {
             write(clientA, "line " + i + " by A");
         }
         clientA.process().suspend();
-        timeline.tell("client A", "is paused (SIGSTOP), as in a long garbage collection; its lease expires");
+        report.step("client A", "is paused (SIGSTOP), as in a long garbage collection; its lease expires");
         // A performs this write when it resumes, as if it had checked its lease just before the pause.
-        clientA.tell(Facts.of("write").with("text", "line 4 by A, written too late"));
+        clientA.send(Facts.of("write").with("text", "line 4 by A, written too late"));
     }
 
     /** Client B waits until A's lease expires, acquires it, and writes. */
-    void secondHolder() {
-        timeline.tell("client B", "requests the lease and waits in the queue");
-        final Facts granted = clientB.demand(acquire(TTL_B_MS, WAIT_B_MS), "granted");
+    void runSecondHolder() {
+        report.step("client B", "requests the lease and waits in the queue");
+        final Facts granted = clientB.call(acquire(TTL_B_MS, WAIT_B_MS), "granted");
         tokenB = granted.number("token");
-        timeline.tell("client B", "acquires the lease after A's has expired: token " + Shapes.token(tokenB));
-        clientB.demand(Facts.of("open"), "opened");
-        timeline.tell("client B", "opens '" + RESOURCE + "' with its token");
+        report.step("client B", "acquires the lease after A's has expired: token " + Shapes.token(tokenB));
+        clientB.call(Facts.of("open"), "opened");
+        report.step("client B", "opens '" + RESOURCE + "' with its token");
         for (int i = 1; i <= LINES; i++) {
             lastOfB = write(clientB, "line " + i + " by B");
         }
     }
 
     /** Resumes client A, and returns the response to its late write. */
-    Facts firstHolderWakes() {
+    Facts resumeFirstHolder() {
         clientA.process().resume();
-        timeline.tell("client A", "resumes (SIGCONT), unaware of the pause, and writes");
+        report.step("client A", "resumes (SIGCONT), unaware of the pause, and writes");
         return clientA.await();
     }
 
     /** Makes client A open the resource with its old token, and returns the response. */
-    Facts firstHolderOpensAgain() {
-        clientA.tell(Facts.of("open"));
+    Facts reopenAsFirstHolder() {
+        clientA.send(Facts.of("open"));
         return clientA.await();
     }
 
     /** Makes a client write one line, which must be accepted, and returns the receipt. */
     Facts write(final Actor client, final String text) {
-        final Facts written = client.demand(Facts.of("write").with("text", text), "accepted");
+        final Facts written = client.call(Facts.of("write").with("text", text), "accepted");
         acknowledged.add(text);
-        timeline.tell(client.process().name(), "writes '" + text + "': " + describe(written));
+        report.step(client.process().name(), "writes '" + text + "': " + describe(written));
         return written;
     }
 

@@ -54,42 +54,42 @@ public final class DemoClient {
     }
 
     private void serve() throws IOException, InterruptedException {
-        final Orders orders = Orders.of(System.in);
-        while (!orders.hasEnded()) {
-            final Facts order = orders.take(POLL_MS);
-            if (order == null) {
+        final Orders requests = Orders.of(System.in);
+        while (!requests.hasEnded()) {
+            final Facts request = requests.take(POLL_MS);
+            if (request == null) {
                 client.poll();
             } else {
-                System.out.println(answer(order));
+                System.out.println(execute(request));
             }
         }
     }
 
-    private Facts answer(final Facts order) throws IOException {
+    private Facts execute(final Facts request) throws IOException {
         try {
-            return switch (order.word()) {
-                case "acquire" -> acquire(order);
+            return switch (request.type()) {
+                case "acquire" -> acquire(request);
                 case "open" -> storage.open(grant);
-                case "write" -> storage.write(order.text("text"));
-                case "read" -> read(order);
-                default -> throw new IllegalArgumentException("unknown demo command: " + order.word());
+                case "write" -> storage.write(request.text("text"));
+                case "read" -> read(request);
+                default -> throw new IllegalArgumentException("unknown demo command: " + request.type());
             };
         } catch (final FencegateException failed) {
             return Facts.of("failed").with("reason", failed.getMessage());
         }
     }
 
-    private Facts acquire(final Facts order) {
+    private Facts acquire(final Facts request) {
         final Lease lease = client.acquire(
-                order.text("resource"),
-                Duration.ofMillis(order.number("ttlMs")),
-                Duration.ofMillis(order.number("waitMs")));
+                request.text("resource"),
+                Duration.ofMillis(request.number("ttlMs")),
+                Duration.ofMillis(request.number("waitMs")));
         grant = lease.grant();
         return Facts.of("granted").with("token", grant.token()).with("ttlMs", grant.ttlMs());
     }
 
-    private Facts read(final Facts order) {
-        final LastRecord last = client.read(order.text("resource"));
+    private Facts read(final Facts request) {
+        final LastRecord last = client.read(request.text("resource"));
         return Facts.of("found")
                 .with("text", new String(last.payload(), StandardCharsets.UTF_8))
                 .with("token", last.token())

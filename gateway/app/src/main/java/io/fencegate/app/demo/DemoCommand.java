@@ -73,41 +73,41 @@ public final class DemoCommand implements Callable<Integer> {
         Pinning.of(Configuration.of(
                 Settings.all(),
                 List.of(Settings.profile(System.getProperty("fencegate.profile", Profile.DEFAULT_NAME)))));
-        final Timeline timeline = new Timeline(terminal, output.json());
-        try (Stage stage = Stage.open(keep, "fencegate-demo-")) {
+        final Timeline report = new Timeline(terminal, output.json());
+        try (Stage deployment = Stage.open(keep, "fencegate-demo-")) {
             if (unfenced) {
-                new UnfencedStory(stage, timeline).play();
+                new UnfencedStory(deployment, report).run();
             } else if (replicated) {
-                new ReplicatedScenario(stage, timeline).play();
+                new ReplicatedScenario(deployment, report).run();
             } else {
-                new FencedStory(stage, timeline).play();
+                new FencedStory(deployment, report).run();
             }
         }
-        return end(timeline).code();
+        return end(report).code();
     }
 
-    private ExitCode end(final Timeline timeline) {
-        final boolean held = timeline.allHeld();
-        timeline.gap();
+    private ExitCode end(final Timeline report) {
+        final boolean held = report.allHeld();
+        report.blankLine();
         if (output.json()) {
             terminal.print(new JsonObject()
-                    .put("checks", timeline.checks())
-                    .put("broken", timeline.broken())
+                    .put("checks", report.checks())
+                    .put("broken", report.broken())
                     .put("held", held)
                     .toString());
         } else if (!held) {
-            terminal.print("BROKEN: " + String.join("; ", timeline.broken()));
+            terminal.print("BROKEN: " + String.join("; ", report.broken()));
         } else if (unfenced) {
             terminal.print("A lock alone did not protect the file. The same scenario with fencing: fencegate demo");
         } else if (replicated) {
-            terminal.print("All " + timeline.checks() + " properties held.");
+            terminal.print("All " + report.checks() + " properties held.");
         } else {
-            terminal.print("All " + timeline.checks()
+            terminal.print("All " + report.checks()
                     + " properties held. Without fencing the same scenario corrupts the file:"
                     + " fencegate demo --unfenced");
         }
         if (keep != null) {
-            terminal.say("kept dir=" + keep + "; inspect it with: fencegate audit " + keep);
+            terminal.printNotice("kept dir=" + keep + "; inspect it with: fencegate audit " + keep);
         }
         return held ? ExitCode.DONE : ExitCode.VIOLATION;
     }

@@ -20,81 +20,81 @@ import java.util.List;
  * <p>Not thread-safe.
  */
 final class FencedStory {
-    private final Stage stage;
-    private final Timeline timeline;
+    private final Stage deployment;
+    private final Timeline report;
 
-    FencedStory(final Stage stage, final Timeline timeline) {
-        this.stage = stage;
-        this.timeline = timeline;
+    FencedStory(final Stage deployment, final Timeline report) {
+        this.deployment = deployment;
+        this.report = report;
     }
 
-    void play() {
-        timeline.title("A client is paused until its lease expires. Another client takes over, then the first one"
+    void run() {
+        report.title("A client is paused until its lease expires. Another client takes over, then the first one"
                 + " resumes and writes.");
-        final Path key = StateDirectory.sealKey(stage.directory());
+        final Path key = StateDirectory.sealKey(deployment.directory());
         SealKeyFile.create(key);
         final String sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
 
-        final Role sequencer = stage.startRole("sequencer", "sequencer", "--set", sealKey);
-        timeline.tell(
+        final Role sequencer = deployment.startServer("sequencer", "sequencer", "--set", sealKey);
+        report.step(
                 "sequencer", "started with 3 nodes, pid=" + sequencer.process().pid());
-        final Role driver = stage.startRole("driver", "driver");
-        final Role gateway = stage.startRole("gateway", "gateway", "--floor", "0", "--set", sealKey);
-        timeline.tell("gateway", "started, pid=" + gateway.process().pid());
+        final Role driver = deployment.startServer("driver", "driver");
+        final Role gateway = deployment.startServer("gateway", "gateway", "--floor", "0", "--set", sealKey);
+        report.step("gateway", "started, pid=" + gateway.process().pid());
 
-        final Cast cast = new Cast(stage, timeline, sequencer, driver);
-        cast.enter(gateway.endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
-        cast.firstHolder();
-        cast.secondHolder();
-        final Facts late = cast.firstHolderWakes();
-        tellRefusal(late);
+        final Cast steps = new Cast(deployment, report, sequencer, driver);
+        steps.startClients(gateway.endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
+        steps.runFirstHolder();
+        steps.runSecondHolder();
+        final Facts late = steps.resumeFirstHolder();
+        printRefusal(late);
 
         gateway.process().kill();
-        timeline.tell("gateway", "is killed (kill -9)");
-        final Role second = stage.startRole("gateway again", "gateway", "--set", sealKey);
-        timeline.tell(
+        report.step("gateway", "is killed (kill -9)");
+        final Role second = deployment.startServer("gateway again", "gateway", "--set", sealKey);
+        report.step(
                 "gateway",
                 "restarted and recovered from its journal, pid="
                         + second.process().pid());
-        final Facts found = cast.clientB().demand(Facts.of("read").with("resource", Cast.RESOURCE), "found");
-        timeline.tell(
+        final Facts found = steps.clientB().call(Facts.of("read").with("resource", Cast.RESOURCE), "found");
+        report.step(
                 "client B",
                 "reads '" + found.text("text") + "': generation=" + found.text("generation") + " position="
                         + found.text("position"));
-        final Facts next = cast.write(cast.clientB(), "line 4 by B, after the restart");
+        final Facts next = steps.write(steps.clientB(), "line 4 by B, after the restart");
 
-        checkStory(cast, late, found, next);
-        checkJournal(cast);
+        checkResponses(steps, late, found, next);
+        checkJournal(steps);
     }
 
-    private void tellRefusal(final Facts late) {
-        timeline.tell(
+    private void printRefusal(final Facts late) {
+        report.step(
                 "gateway",
-                late.word().equals("refused")
+                late.type().equals("refused")
                         ? "refuses A's write: " + late.text("verdict") + ", token "
                                 + Shapes.token(late.number("token")) + " is fenced by token "
                                 + Shapes.token(late.number("fenceToken"))
                         : "responds to A's write: " + late.describe());
     }
 
-    private void checkStory(final Cast cast, final Facts late, final Facts found, final Facts next) {
-        final Facts last = cast.lastOfB();
-        timeline.gap();
-        timeline.check("B's token is higher than A's", cast.tokenB() > cast.tokenA());
-        timeline.check(
+    private void checkResponses(final Cast steps, final Facts late, final Facts found, final Facts next) {
+        final Facts last = steps.lastOfB();
+        report.blankLine();
+        report.check("B's token is higher than A's", steps.tokenB() > steps.tokenA());
+        report.check(
                 "A's late write was refused: STALE_TOKEN, naming both tokens",
-                late.word().equals("refused")
+                late.type().equals("refused")
                         && late.text("verdict").equals(Verdict.STALE_TOKEN.name())
-                        && late.number("token") == cast.tokenA()
-                        && late.number("fenceToken") == cast.tokenB());
-        timeline.check(
+                        && late.number("token") == steps.tokenA()
+                        && late.number("fenceToken") == steps.tokenB());
+        report.check(
                 "the last acknowledged record survived kill -9 at the same position",
                 found.text("text").equals("line 3 by B")
-                        && found.number("token") == cast.tokenB()
+                        && found.number("token") == steps.tokenB()
                         && found.text("sequence").equals(last.text("sequence"))
                         && found.text("generation").equals(last.text("generation"))
                         && found.text("position").equals(last.text("position")));
-        timeline.check(
+        report.check(
                 "B continued with the next sequence number",
                 next.text("verdict").equals(Verdict.ACCEPTED.name())
                         && next.number("sequence") == last.number("sequence") + 1
@@ -102,18 +102,18 @@ final class FencedStory {
                         && next.number("position") > last.number("position"));
     }
 
-    private void checkJournal(final Cast cast) {
-        final Path journal = StateDirectory.journal(stage.directory());
+    private void checkJournal(final Cast steps) {
+        final Path journal = StateDirectory.journal(deployment.directory());
         final JournalContent content = JournalContent.of(journal);
-        timeline.check(
+        report.check(
                 "the journal contains exactly the acknowledged writes, in order",
-                content.accepted().equals(cast.acknowledged()));
-        timeline.check(
+                content.accepted().equals(steps.acknowledged()));
+        report.check(
                 "the journal records the refused write",
-                content.refused().equals(List.of("STALE_TOKEN " + cast.tokenA() + " " + cast.tokenB())));
-        final JournalReport report = JournalVerifier.verify(journal);
-        timeline.check("audit --verify passes: checksums, positions, token order and sequences", report.isIntact());
-        timeline.gap();
-        timeline.tell("audit", AuditReport.text(report));
+                content.refused().equals(List.of("STALE_TOKEN " + steps.tokenA() + " " + steps.tokenB())));
+        final JournalReport verification = JournalVerifier.verify(journal);
+        report.check("audit --verify passes: checksums, positions, token order and sequences", verification.isIntact());
+        report.blankLine();
+        report.step("audit", AuditReport.text(verification));
     }
 }

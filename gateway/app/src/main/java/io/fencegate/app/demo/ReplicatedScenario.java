@@ -51,76 +51,76 @@ final class ReplicatedScenario {
 
     private final Configuration defaults = Configuration.of(Settings.all(), List.of());
     private final List<ChildProcess> members = new ArrayList<>();
-    private final Stage stage;
-    private final Timeline timeline;
+    private final Stage deployment;
+    private final Timeline report;
     private final String sealKey;
     private String addresses;
 
-    ReplicatedScenario(final Stage stage, final Timeline timeline) {
-        this.stage = stage;
-        this.timeline = timeline;
-        sealKey = Settings.SEAL_KEY_FILE.name() + "=" + StateDirectory.sealKey(stage.directory());
+    ReplicatedScenario(final Stage deployment, final Timeline report) {
+        this.deployment = deployment;
+        this.report = report;
+        sealKey = Settings.SEAL_KEY_FILE.name() + "=" + StateDirectory.sealKey(deployment.directory());
     }
 
-    void play() {
-        timeline.title("A paused client is fenced. While its successor writes, the gateway's leader is killed and its"
+    void run() {
+        report.title("A paused client is fenced. While its successor writes, the gateway's leader is killed and its"
                 + " data is deleted.");
-        final Cast cast = start();
-        cast.firstHolder();
-        cast.secondHolder();
-        final Facts late = cast.firstHolderWakes();
-        timeline.tell("gateway", "responds to A's write: " + late.describe());
+        final Cast steps = start();
+        steps.runFirstHolder();
+        steps.runSecondHolder();
+        final Facts late = steps.resumeFirstHolder();
+        report.step("gateway", "responds to A's write: " + late.describe());
 
         final int leader = leader();
-        final boolean isInOrder = streamAndKill(cast, leader);
-        final Facts reopened = cast.firstHolderOpensAgain();
-        timeline.tell("gateway", "responds to A's open at the new leader: " + reopened.describe());
+        final boolean isInOrder = streamAndKill(steps, leader);
+        final Facts reopened = steps.reopenAsFirstHolder();
+        report.step("gateway", "responds to A's open at the new leader: " + reopened.describe());
 
-        stage.awaitRole(launchMember(leader, "member " + leader + " again"));
-        timeline.tell("member " + leader, "restarted with an empty directory, and copied the others' data");
+        deployment.awaitServer(launchMember(leader, "member " + leader + " again"));
+        report.step("member " + leader, "restarted with an empty directory, and copied the others' data");
         final List<JournalHash> digests =
                 await(this::digests, found -> found.stream().distinct().count() == 1);
-        timeline.show(digests.stream().map(JournalHash::toString).toList());
+        report.show(digests.stream().map(JournalHash::toString).toList());
 
-        timeline.gap();
-        timeline.check("A's late write was refused: STALE_TOKEN", isStale(late, cast));
-        timeline.check("the new leader refuses A's token too", isStale(reopened, cast));
-        timeline.check("B's sequence numbers continued without a gap or a repeat", isInOrder);
-        timeline.check(
+        report.blankLine();
+        report.check("A's late write was refused: STALE_TOKEN", isStale(late, steps));
+        report.check("the new leader refuses A's token too", isStale(reopened, steps));
+        report.check("B's sequence numbers continued without a gap or a repeat", isInOrder);
+        report.check(
                 "every member's journal contains exactly the acknowledged writes, in order",
                 journals().stream()
                         .allMatch(
-                                journal -> JournalContent.of(journal).accepted().equals(cast.acknowledged())));
-        timeline.check("the members' digests agree", digests.stream().distinct().count() == 1);
-        timeline.check(
+                                journal -> JournalContent.of(journal).accepted().equals(steps.acknowledged())));
+        report.check("the members' digests agree", digests.stream().distinct().count() == 1);
+        report.check(
                 "audit --verify passes on every member",
                 journals().stream()
                         .allMatch(journal -> JournalVerifier.verify(journal).isIntact()));
     }
 
     private Cast start() {
-        SealKeyFile.create(StateDirectory.sealKey(stage.directory()));
-        timeline.tell("gateway", "starting " + MEMBERS + " members, which form a cluster and elect a leader");
+        SealKeyFile.create(StateDirectory.sealKey(deployment.directory()));
+        report.step("gateway", "starting " + MEMBERS + " members, which form a cluster and elect a leader");
         launchMembers();
-        final Role sequencer = stage.startRole("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
-        timeline.tell("sequencer", "started, pid=" + sequencer.process().pid());
-        final Role driver = stage.startRole("driver", "driver");
+        final Role sequencer = deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
+        report.step("sequencer", "started, pid=" + sequencer.process().pid());
+        final Role driver = deployment.startServer("driver", "driver");
         final List<Role> ready = awaitMembers();
-        timeline.tell(
+        report.step(
                 "gateway",
                 "started with " + MEMBERS + " members, pids="
                         + members.stream().map(ChildProcess::pid).toList());
-        final Cast cast = new Cast(stage, timeline, sequencer, driver);
-        cast.enter(ready.get(0).endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
-        return cast;
+        final Cast steps = new Cast(deployment, report, sequencer, driver);
+        steps.startClients(ready.get(0).endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
+        return steps;
     }
 
     private void launchMembers() {
         addresses = MemberAddresses.free(MEMBERS).stream()
-                .map(member -> member.at(member.ingressPort()))
+                .map(member -> member.endpoint(member.ingressPort()))
                 .collect(Collectors.joining(",", Settings.GATEWAY_MEMBERS.name() + "=", ""));
         for (int id = 0; id < MEMBERS; id++) {
-            stage.removeAtEnd(SharedMemory.of(defaults).gatewayMember(stage.directory(), id));
+            deployment.removeAtEnd(SharedMemory.of(defaults).gatewayMember(deployment.directory(), id));
             members.add(launchMember(id, "member " + id, "--floor", "0"));
         }
     }
@@ -141,7 +141,7 @@ final class ReplicatedScenario {
             }
             for (int id = 0; id < MEMBERS; id++) {
                 members.get(id).close();
-                IoUtil.delete(GatewayDirectory.member(stage.directory(), id).toFile(), false);
+                IoUtil.delete(GatewayDirectory.member(deployment.directory(), id).toFile(), false);
             }
             members.clear();
             launchMembers();
@@ -160,7 +160,7 @@ final class ReplicatedScenario {
         return members.stream()
                 .map(member -> readyLines.containsKey(member)
                         ? new Role(member, readyLines.get(member))
-                        : stage.awaitRole(member))
+                        : deployment.awaitServer(member))
                 .toList();
     }
 
@@ -168,37 +168,37 @@ final class ReplicatedScenario {
         final List<String> args = new ArrayList<>(List.of("gateway", "--node", Integer.toString(id)));
         args.addAll(List.of("--set", "journal.durability=replicated", "--set", addresses, "--set", sealKey));
         args.addAll(List.of(more));
-        return stage.launchRole(name, args.toArray(String[]::new));
+        return deployment.launchServer(name, args.toArray(String[]::new));
     }
 
     /** Returns whether each write was accepted with the next sequence number. */
-    private boolean streamAndKill(final Cast cast, final int leader) {
-        final Actor client = cast.clientB();
-        timeline.tell("client B", "writes " + STREAM_LENGTH + " records");
+    private boolean streamAndKill(final Cast steps, final int leader) {
+        final Actor client = steps.clientB();
+        report.step("client B", "writes " + STREAM_LENGTH + " records");
         boolean isInOrder = true;
-        int asked = 0;
+        int requested = 0;
         long lastNs = System.nanoTime();
         long pauseMaxNs = 0;
         for (int done = 0; done < STREAM_LENGTH; done++) {
-            for (; asked < Math.min(STREAM_LENGTH, done + BACKLOG); asked++) {
-                client.tell(Facts.of("write").with("text", "record " + asked));
+            for (; requested < Math.min(STREAM_LENGTH, done + BACKLOG); requested++) {
+                client.send(Facts.of("write").with("text", "record " + requested));
             }
             if (done == STREAM_LENGTH / 2) {
                 members.get(leader).kill();
-                IoUtil.delete(GatewayDirectory.member(stage.directory(), leader).toFile(), false);
-                timeline.tell("member " + leader, "the leader is killed (kill -9), and its directory is deleted");
+                IoUtil.delete(GatewayDirectory.member(deployment.directory(), leader).toFile(), false);
+                report.step("member " + leader, "the leader is killed (kill -9), and its directory is deleted");
             }
             final Facts written = client.await();
-            if (!written.word().equals("accepted")) {
+            if (!written.type().equals("accepted")) {
                 throw new CommandException(
                         ExitCode.VIOLATION, "the scenario failed: a write got " + written.describe());
             }
-            cast.acknowledged().add("record " + done);
-            isInOrder &= written.number("sequence") == cast.lastOfB().number("sequence") + done + 1;
+            steps.acknowledged().add("record " + done);
+            isInOrder &= written.number("sequence") == steps.lastOfB().number("sequence") + done + 1;
             pauseMaxNs = Math.max(pauseMaxNs, System.nanoTime() - lastNs);
             lastNs = System.nanoTime();
         }
-        timeline.tell(
+        report.step(
                 "client B",
                 "finished at the new leader without an error; its longest wait was "
                         + TimeUnit.NANOSECONDS.toMillis(pauseMaxNs) + " ms");
@@ -206,13 +206,13 @@ final class ReplicatedScenario {
     }
 
     private int leader() {
-        return await(() -> GatewayLeader.find(defaults, stage.directory()), found -> found.isPresent())
+        return await(() -> GatewayLeader.find(defaults, deployment.directory()), found -> found.isPresent())
                 .orElseThrow(() -> new CommandException(ExitCode.NOT_REACHABLE, "the gateway elected no leader"));
     }
 
     private List<Path> journals() {
         return IntStream.range(0, MEMBERS)
-                .mapToObj(id -> MemberConfig.journalOf(GatewayDirectory.member(stage.directory(), id)))
+                .mapToObj(id -> MemberConfig.journalOf(GatewayDirectory.member(deployment.directory(), id)))
                 .toList();
     }
 
@@ -222,18 +222,18 @@ final class ReplicatedScenario {
                 .toList();
     }
 
-    private static boolean isStale(final Facts response, final Cast cast) {
-        return response.word().equals("refused")
+    private static boolean isStale(final Facts response, final Cast steps) {
+        return response.type().equals("refused")
                 && response.text("verdict").equals(Verdict.STALE_TOKEN.name())
-                && response.number("token") == cast.tokenA()
-                && response.number("fenceToken") == cast.tokenB();
+                && response.number("token") == steps.tokenA()
+                && response.number("fenceToken") == steps.tokenB();
     }
 
     /** Returns the first value that passes, or the last one when time is up. */
     private static <T> T await(final Supplier<T> values, final Predicate<T> isDone) {
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         T value = values.get();
-        while (!isDone.test(value) && System.nanoTime() - beganNs < WAIT_NS) {
+        while (!isDone.test(value) && System.nanoTime() - startNs < WAIT_NS) {
             LockSupport.parkNanos(POLL_NS);
             value = values.get();
         }

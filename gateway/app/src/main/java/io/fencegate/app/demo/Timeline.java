@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class Timeline {
     private final Terminal terminal;
     private final boolean json;
-    private final long beginNs = System.nanoTime();
+    private final long startNs = System.nanoTime();
     private final List<String> broken = new ArrayList<>();
     private int checks;
 
@@ -32,8 +32,8 @@ final class Timeline {
     }
 
     /** Prints a step with the time since the start. */
-    void tell(final String who, final String what) {
-        final long atMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);
+    void step(final String who, final String what) {
+        final long atMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         terminal.print(
                 json
                         ? new JsonObject()
@@ -66,7 +66,7 @@ final class Timeline {
         }
     }
 
-    void gap() {
+    void blankLine() {
         if (!json) {
             terminal.print("");
         }

@@ -16,41 +16,41 @@ import java.util.List;
  * <p>Not thread-safe.
  */
 final class UnfencedStory {
-    private final Stage stage;
-    private final Timeline timeline;
+    private final Stage deployment;
+    private final Timeline report;
 
-    UnfencedStory(final Stage stage, final Timeline timeline) {
-        this.stage = stage;
-        this.timeline = timeline;
+    UnfencedStory(final Stage deployment, final Timeline report) {
+        this.deployment = deployment;
+        this.report = report;
     }
 
-    void play() {
-        timeline.title("The same two clients and lock service, but with storage that does not check tokens.");
-        final Role sequencer = stage.startRole("sequencer", "sequencer");
-        final Role driver = stage.startRole("driver", "driver");
-        final Path file = stage.directory().resolve(Cast.RESOURCE + ".txt");
-        final Actor storage = stage.startActor("storage", NaiveStorage.class, file.toString());
-        timeline.tell("storage", "file server started, pid=" + storage.process().pid() + "; it accepts every write");
+    void run() {
+        report.title("The same two clients and lock service, but with storage that does not check tokens.");
+        final Role sequencer = deployment.startServer("sequencer", "sequencer");
+        final Role driver = deployment.startServer("driver", "driver");
+        final Path file = deployment.directory().resolve(Cast.RESOURCE + ".txt");
+        final Actor storage = deployment.startWorker("storage", NaiveStorage.class, file.toString());
+        report.step("storage", "file server started, pid=" + storage.process().pid() + "; it accepts every write");
 
-        final Cast cast = new Cast(stage, timeline, sequencer, driver);
-        cast.enter(storage.ready().text("port"));
-        cast.firstHolder();
-        cast.secondHolder();
-        final Facts late = cast.firstHolderWakes();
-        timeline.tell("storage", "accepts A's late write at offset " + late.text("offset"));
+        final Cast steps = new Cast(deployment, report, sequencer, driver);
+        steps.startClients(storage.ready().text("port"));
+        steps.runFirstHolder();
+        steps.runSecondHolder();
+        final Facts late = steps.resumeFirstHolder();
+        report.step("storage", "accepts A's late write at offset " + late.text("offset"));
 
-        timeline.gap();
-        timeline.tell("file", "now contains:");
+        report.blankLine();
+        report.step("file", "now contains:");
         final List<String> lines = lines(file);
-        timeline.show(lines);
-        final List<String> lost = cast.acknowledged().stream()
+        report.show(lines);
+        final List<String> lost = steps.acknowledged().stream()
                 .filter(line -> !lines.contains(line))
                 .toList();
-        timeline.tell("file", "acknowledged but lost: " + lost);
-        timeline.gap();
-        timeline.check(
+        report.step("file", "acknowledged but lost: " + lost);
+        report.blankLine();
+        report.check(
                 "the file is corrupt: A's late write overwrote an acknowledged line from B",
-                late.word().equals("accepted") && lost.equals(List.of("line 1 by B")));
+                late.type().equals("accepted") && lost.equals(List.of("line 1 by B")));
     }
 
     private static List<String> lines(final Path file) {

@@ -79,8 +79,8 @@ public final class DigestCommand implements Callable<Integer> {
     private JournalHash hash(final Path journal) {
         try {
             return LogicalHash.of(journal, Math.max(1, from), to);
-        } catch (final JournalForeignException wrong) {
-            throw new CommandException(ExitCode.USAGE, wrong.getMessage());
+        } catch (final JournalForeignException invalid) {
+            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
         } catch (final UncheckedIOException failed) {
             throw new CommandException(ExitCode.USAGE, Failures.describe(failed));
         } catch (final JournalTrimmedException trimmed) {

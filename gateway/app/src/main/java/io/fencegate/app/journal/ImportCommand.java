@@ -91,14 +91,14 @@ public final class ImportCommand implements Callable<Integer> {
         final Path from = JournalChoice.only(source);
         StateDirectory.requireNoBackup(from);
         PartitionDirectories.requireOneGateway(directory);
-        final StateDirectory claim = StateDirectory.claim(directory, "import");
+        final StateDirectory lock = StateDirectory.lock(directory, "import");
         try {
             requireNoCluster(directory);
             print(importInto(from, journal, configuration), journal);
         } finally {
-            claim.close();
+            lock.close();
         }
-        terminal.say("imported; the source is retired. Start member " + node
+        terminal.printNotice("imported; the source is retired. Start member " + node
                 + " here, and all the others with empty directories");
         return ExitCode.DONE.code();
     }

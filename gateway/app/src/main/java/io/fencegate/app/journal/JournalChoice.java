@@ -30,7 +30,7 @@ public final class JournalChoice {
                 longest = position > positionMax ? journal : longest;
                 positionMax = Math.max(position, positionMax);
             }
-            terminal.say("reading " + longest + "; for another member, name its directory");
+            terminal.printNotice("reading " + longest + "; for another member, name its directory");
         }
         return longest;
     }
@@ -61,7 +61,7 @@ public final class JournalChoice {
                 | JournalForeignException
                 | JournalTrimmedException
                 | UncheckedIOException unreadable) {
-            terminal.say("cannot read " + journal + ": " + unreadable.getMessage());
+            terminal.printNotice("cannot read " + journal + ": " + unreadable.getMessage());
             return 0;
         }
     }

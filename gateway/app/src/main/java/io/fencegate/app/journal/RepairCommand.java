@@ -58,7 +58,7 @@ public final class RepairCommand implements Callable<Integer> {
             paramLabel = "POSITION",
             description =
                     "Truncate from POSITION, saving the removed records in aside/." + " The gateway must be stopped.")
-    private Long cutAt;
+    private Long truncatePosition;
 
     public RepairCommand(final Terminal terminal) {
         this.terminal = terminal;
@@ -71,14 +71,14 @@ public final class RepairCommand implements Callable<Integer> {
         try {
             final JournalRole role = JournalRole.of(journal);
             final String advice = adviceFor(role);
-            if (cutAt != null) {
+            if (truncatePosition != null) {
                 BackupGuard.requireOutside(journal);
                 if (advice != null) {
                     throw new CommandException(
                             ExitCode.USAGE, "cannot truncate a member's journal: dir=" + journal + "; " + advice);
                 }
             }
-            return (cutAt == null ? look(repair, advice) : cut(repair, journal)).code();
+            return (truncatePosition == null ? inspect(repair, advice) : truncate(repair, journal)).code();
         } catch (final JournalForeignException | JournalInUseException | IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final UncheckedIOException failed) {
@@ -96,7 +96,7 @@ public final class RepairCommand implements Callable<Integer> {
         return role.equals(JournalRole.SINGLE) || role.equals(JournalRole.RETIRED) ? null : MEMBER_ADVICE;
     }
 
-    private ExitCode look(final JournalRepair repair, final String adviceForRole) {
+    private ExitCode inspect(final JournalRepair repair, final String adviceForRole) {
         final JournalRepair.Finding finding = repair.look();
         final JournalCorruptException damage = finding.damage();
         if (damage == null) {
@@ -116,9 +116,9 @@ public final class RepairCommand implements Callable<Integer> {
                         : "damaged: file=" + damage.file() + " position=" + damage.position() + " reason: "
                                 + damage.reason());
         if (finding.loss() != null) {
-            tell(finding.loss(), "would be lost");
+            printLoss(finding.loss(), "would be lost");
         }
-        terminal.say(adviceForRole == null ? advice(finding) : adviceForRole);
+        terminal.printNotice(adviceForRole == null ? advice(finding) : adviceForRole);
         return ExitCode.VIOLATION;
     }
 
@@ -146,17 +146,17 @@ public final class RepairCommand implements Callable<Integer> {
                         + " command with --cut-at " + finding.damage().position();
     }
 
-    private ExitCode cut(final JournalRepair repair, final Path journal) {
-        final JournalLoss loss = repair.cutAt(cutAt);
-        tell(loss, "lost");
-        terminal.say("truncated: the removed records are saved in " + journal.resolve("aside")
+    private ExitCode truncate(final JournalRepair repair, final Path journal) {
+        final JournalLoss loss = repair.cutAt(truncatePosition);
+        printLoss(loss, "lost");
+        terminal.printNotice("truncated: the removed records are saved in " + journal.resolve("aside")
                 + (loss.floor() == 0
                         ? "; no fence was lost"
                         : "; a fence was lost: start the gateway with --floor " + loss.floor()));
         return ExitCode.DONE;
     }
 
-    private void tell(final JournalLoss loss, final String word) {
+    private void printLoss(final JournalLoss loss, final String prefix) {
         if (output.json()) {
             terminal.print(new JsonObject()
                     .put("positionFirst", loss.positionFirst())
@@ -166,7 +166,7 @@ public final class RepairCommand implements Callable<Integer> {
                     .putExact("floor", loss.floor())
                     .toString());
         } else {
-            terminal.print(word + ": positionFirst=" + loss.positionFirst() + " positionLast=" + loss.positionLast()
+            terminal.print(prefix + ": positionFirst=" + loss.positionFirst() + " positionLast=" + loss.positionLast()
                     + " records=" + loss.records() + " unreadable=" + loss.unreadable());
         }
         for (final JournalLoss.OfResource resource : loss.resources()) {
@@ -180,7 +180,7 @@ public final class RepairCommand implements Callable<Integer> {
                                     .put("sequence", resource.sequence())
                                     .put("emptied", resource.isEmptied())
                                     .toString()
-                            : word + ": resource=" + NameText.printable(resource.resource()) + " writes="
+                            : prefix + ": resource=" + NameText.printable(resource.resource()) + " writes="
                                     + resource.writes() + " token="
                                     + Shapes.token(resource.token()) + " sequence=" + resource.sequence()
                                     + (resource.isEmptied() ? " emptied=true" : ""));

@@ -60,7 +60,7 @@ public final class RetainCommand implements Callable<Integer> {
     private Path directory;
 
     @ArgGroup(multiplicity = "1")
-    private What what;
+    private What limit;
 
     @Option(names = "--dry-run", description = "Print what would be removed, and change nothing.")
     private boolean isDryRun;
@@ -113,7 +113,7 @@ public final class RetainCommand implements Callable<Integer> {
                             : "positionFirst=" + removed.positionFirst() + " segments=" + removed.segments() + " bytes="
                                     + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
             if (isDryRun && removed.positionFirst() > 1) {
-                terminal.say("history before position " + removed.positionFirst()
+                terminal.printNotice("history before position " + removed.positionFirst()
                         + " would be removed, except for each resource's last record;"
                         + " segments and bytes count only the space that would be freed");
             }
@@ -146,24 +146,24 @@ public final class RetainCommand implements Callable<Integer> {
     }
 
     private Supplier<JournalRetention.Removed> stepOf(final JournalRetention retention, final long stepLength) {
-        if (what.last != null) {
-            final long lastBytes = read("--last", what.last, Readers.size(0, 1L << 50));
+        if (limit.last != null) {
+            final long lastBytes = read("--last", limit.last, Readers.size(0, 1L << 50));
             return () -> retention.keepLast(lastBytes, stepLength);
         }
-        if (what.olderThan != null) {
+        if (limit.olderThan != null) {
             final long ageMs =
-                    read("--older-than", what.olderThan, Readers.retentionMs(0, Settings.JOURNAL_AGE_MAX_MS));
+                    read("--older-than", limit.olderThan, Readers.retentionMs(0, Settings.JOURNAL_AGE_MAX_MS));
             final long sinceNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - ageMs);
             return () -> retention.keepSince(sinceNs, stepLength);
         }
-        return () -> retention.keepFrom(what.before, stepLength);
+        return () -> retention.keepFrom(limit.before, stepLength);
     }
 
     private static long read(final String option, final String text, final SettingReader<Long> reader) {
         try {
             return reader.read(text);
-        } catch (final IllegalArgumentException wrong) {
-            throw new CommandException(ExitCode.USAGE, option + ": " + text + ": " + wrong.getMessage());
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, option + ": " + text + ": " + invalid.getMessage());
         }
     }
 }

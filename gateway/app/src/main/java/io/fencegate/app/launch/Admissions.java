@@ -68,19 +68,19 @@ public final class Admissions {
     static CredentialBook parse(final Path file, final String text) {
         try {
             return CredentialBook.parse(text);
-        } catch (final IllegalArgumentException noBook) {
+        } catch (final IllegalArgumentException invalid) {
             throw new CommandException(
-                    ExitCode.USAGE, "invalid credentials file: file=" + file + " reason=" + noBook.getMessage());
+                    ExitCode.USAGE, "invalid credentials file: file=" + file + " reason=" + invalid.getMessage());
         }
     }
 
     /** Prints whether the sequencer requires a login, and who its operator is. */
-    public static void announce(final Admission admission, final Terminal terminal) {
+    public static void report(final Admission admission, final Terminal terminal) {
         if (admission.isAnonymous()) {
-            terminal.say("sequencer authentication is off: any client can connect;"
+            terminal.printNotice("sequencer authentication is off: any client can connect;"
                     + " set sequencer.credentials.file to require a login");
         } else {
-            terminal.say("the sequencer requires a login: principals="
+            terminal.printNotice("the sequencer requires a login: principals="
                     + admission.credentials().book().names().size() + " operator="
                     + (admission.operator().isNamed()
                             ? admission.operator().name()

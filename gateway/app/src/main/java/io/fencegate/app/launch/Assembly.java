@@ -10,7 +10,7 @@ import org.agrona.CloseHelper;
 /**
  * The components that a process has launched. They are closed in reverse order, also after a failed launch.
  *
- * <p>Not thread-safe, except for {@link #checkParts}.
+ * <p>Not thread-safe, except for {@link #runChecks}.
  */
 public final class Assembly implements AutoCloseable {
     /** Thrown when shutdown is requested during start-up. */
@@ -24,15 +24,15 @@ public final class Assembly implements AutoCloseable {
 
     private final Deque<AutoCloseable> launched = new ArrayDeque<>();
     private final List<Runnable> checks = new CopyOnWriteArrayList<>();
-    private final BooleanSupplier isOver;
+    private final BooleanSupplier isShutdownRequested;
 
     /**
      * Creates an empty set of components.
      *
-     * @param isOver returns whether shutdown was requested
+     * @param isShutdownRequested returns whether shutdown was requested
      */
-    public Assembly(final BooleanSupplier isOver) {
-        this.isOver = isOver;
+    public Assembly(final BooleanSupplier isShutdownRequested) {
+        this.isShutdownRequested = isShutdownRequested;
     }
 
     /**
@@ -40,10 +40,10 @@ public final class Assembly implements AutoCloseable {
      *
      * @throws EndedException if shutdown was requested
      */
-    public <T extends AutoCloseable> T add(final T part) {
-        launched.push(part);
-        checkWanted();
-        return part;
+    public <T extends AutoCloseable> T add(final T component) {
+        launched.push(component);
+        checkDuringStartUp();
+        return component;
     }
 
     /** Adds a check that halts the process if a component can no longer serve. */
@@ -52,7 +52,7 @@ public final class Assembly implements AutoCloseable {
     }
 
     /** Runs the checks. Call it regularly while the components serve, from any thread. */
-    public void checkParts() {
+    public void runChecks() {
         checks.forEach(Runnable::run);
     }
 
@@ -61,11 +61,11 @@ public final class Assembly implements AutoCloseable {
      *
      * @throws EndedException if shutdown was requested
      */
-    public void checkWanted() {
-        if (isOver.getAsBoolean()) {
+    public void checkDuringStartUp() {
+        if (isShutdownRequested.getAsBoolean()) {
             throw new EndedException();
         }
-        checkParts();
+        runChecks();
     }
 
     @Override

@@ -24,7 +24,7 @@ final class CredentialFile implements Credentials {
     private final ReloadedFile text;
     private final Principal operator;
     private final Terminal terminal;
-    private volatile CredentialBook book;
+    private volatile CredentialBook table;
     private Version version;
     private String failureLast = "";
 
@@ -41,12 +41,12 @@ final class CredentialFile implements Credentials {
         this.operator = operator;
         this.terminal = terminal;
         text = new ReloadedFile(file, OwnerFile::read);
-        book = read();
+        table = read();
     }
 
     @Override
     public CredentialBook book() {
-        return book;
+        return table;
     }
 
     @Override
@@ -54,23 +54,23 @@ final class CredentialFile implements Credentials {
         final Version now = Version.of(file);
         try {
             if (now == null || !now.equals(version)) {
-                take(read());
+                update(read());
                 version = now; // Taken before the read, so a concurrent change is found next time.
             }
             failureLast = "";
         } catch (final CommandException unusable) {
             if (!failureLast.equals(unusable.getMessage())) {
                 failureLast = unusable.getMessage();
-                terminal.sayAside(
+                terminal.printNoticeAsync(
                         "the " + role + " cannot reload its credentials and keeps the current ones: " + failureLast);
             }
         }
     }
 
-    private void take(final CredentialBook read) {
-        if (!read.format().equals(book.format())) {
-            book = read;
-            terminal.sayAside("the " + role + " reloaded its credentials: principals="
+    private void update(final CredentialBook read) {
+        if (!read.format().equals(table.format())) {
+            table = read;
+            terminal.printNoticeAsync("the " + role + " reloaded its credentials: principals="
                     + read.names().size());
         }
     }

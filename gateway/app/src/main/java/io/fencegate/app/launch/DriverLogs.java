@@ -80,7 +80,7 @@ final class DriverLogs implements LogFactory {
 
     @Override
     public void close() {
-        overflow.ifPresent(place -> IoUtil.delete(place.directory().toFile(), true));
+        overflow.ifPresent(location -> IoUtil.delete(location.directory().toFile(), true));
     }
 
     private synchronized LogFactory choose(final int termLength) {

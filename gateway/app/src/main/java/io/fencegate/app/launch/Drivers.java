@@ -42,16 +42,16 @@ public final class Drivers {
      * @throws CommandException USAGE if another driver is running there, or there is no space
      * @throws ConfigurationException if a core is unavailable, or a spinning thread has none
      */
-    public static MediaDriver launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+    public static MediaDriver launch(final Configuration configuration, final Path directory, final Assembly components) {
         final PinnedThreads threads = DriverThreads.of(configuration, Processors.ofMachine());
         final boolean isOurs = System.getProperty(CommonContext.AERON_DIR_PROP_NAME) == null;
         if (isOurs) {
-            assembly.add(StateDirectory.claim(directory, "driver"));
+            components.add(StateDirectory.lock(directory, "driver"));
         }
         final Path aeronDirectory = directory(configuration, directory);
         SharedMemory.require(List.of(aeronDirectory));
         try {
-            final MediaDriver.Context context = SoundReceiveEndpoint.with(new MediaDriver.Context())
+            final MediaDriver.Context context = SoundReceiveEndpoint.install(new MediaDriver.Context())
                     .aeronDirectoryName(aeronDirectory.toString())
                     .dirDeleteOnStart(isOurs)
                     .dirDeleteOnShutdown(true)
@@ -65,11 +65,11 @@ public final class Drivers {
             final Optional<DriverLogs> logs = group.isPresent() || overflow.isPresent()
                     ? Optional.of(DriverLogs.install(context, group, overflow))
                     : Optional.empty();
-            final MediaDriver driver = assembly.add(
+            final MediaDriver driver = components.add(
                     MediaDriver.launch(DriverThreads.sleepUntilWoken(DriverThreads.pin(threads, context))));
             SharedMemory.protect(aeronDirectory);
             logs.ifPresent(DriverLogs::onLaunched);
-            DriverFiles.watchOwn(aeronDirectory, assembly);
+            DriverFiles.watchOwn(aeronDirectory, components);
             return driver;
         } catch (final ActiveDriverException active) {
             throw new CommandException(
@@ -84,13 +84,13 @@ public final class Drivers {
      *
      * @throws CommandException USAGE if there is no space
      */
-    public static MediaDriver launchOwn(final Configuration configuration) {
+    public static MediaDriver launchEmbedded(final Configuration configuration) {
         final MediaDriver.Context context = SharedMemory.of(configuration).command();
         final Path aeronDirectory = Path.of(context.aeronDirectoryName());
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> IoUtil.delete(aeronDirectory.toFile(), true), "remove-driver-folder"));
-        final MediaDriver driver = EmbeddedDriver.launch(SoundReceiveEndpoint.with(context));
+        final MediaDriver driver = EmbeddedDriver.launch(SoundReceiveEndpoint.install(context));
         SharedMemory.protect(aeronDirectory);
         return driver;
     }

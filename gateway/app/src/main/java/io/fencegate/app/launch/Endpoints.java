@@ -39,10 +39,10 @@ public final class Endpoints {
                 .append(value.replace("\\", "\\\\"))
                 .append('\n'));
         final Path file = StateDirectory.endpointsFile(directory);
-        final Path whole = file.resolveSibling(file.getFileName() + ".new");
+        final Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(whole, text);
-            Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(temporary, text);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             return () -> Files.deleteIfExists(file);
         } catch (final IOException unwritable) {
             throw new CommandException(

@@ -18,9 +18,9 @@ public final class FailStop {
     private FailStop() {}
 
     /** Makes an uncaught exception in any thread halt the process. */
-    public static void guardThreads() {
+    public static void haltOnUncaughtException() {
         Thread.setDefaultUncaughtExceptionHandler(
-                (thread, failure) -> stop(ExitCode.IMPOSSIBLE, "thread=" + thread.getName(), failure));
+                (thread, failure) -> halt(ExitCode.IMPOSSIBLE, "thread=" + thread.getName(), failure));
     }
 
     /**
@@ -29,7 +29,7 @@ public final class FailStop {
      * @param where which component failed
      * @param failure the cause; may be null
      */
-    public static void stop(final ExitCode exitCode, final String where, final Throwable failure) {
+    public static void halt(final ExitCode exitCode, final String where, final Throwable failure) {
         if (STOPPED.compareAndSet(false, true)) {
             try {
                 ServerLog.write(

@@ -70,7 +70,7 @@ public final class GatewayDirectory {
             return given;
         }
         if (Files.notExists(StateDirectory.sequencer(directory))) {
-            StateDirectory.makeJournal(members(directory));
+            StateDirectory.createJournalDirectory(members(directory));
         }
         return Files.exists(members(directory)) ? Floor.NONE : given;
     }

@@ -75,8 +75,8 @@ public final class GatewayMembers {
      * @throws CommandException USAGE if the settings or the directory are invalid
      */
     public static GatewayMembers all(
-            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly assembly) {
-        final List<MemberAddress> addresses = MemberAddresses.local(configuration, assembly);
+            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly components) {
+        final List<MemberAddress> addresses = MemberAddresses.local(configuration, components);
         GatewayDirectory.requireCount(directory, addresses.size());
         final List<Integer> ids = IntStream.range(0, addresses.size()).boxed().toList();
         return new GatewayMembers(configuration, directory, terminal, addresses, ids);
@@ -107,13 +107,13 @@ public final class GatewayMembers {
      * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
      *     leader
      */
-    public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Assembly assembly) {
+    public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Assembly components) {
         final SealKey.Source source = keys.<SealKey.Source>map(file -> new ToldKeys(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
         source.read();
         final Path firstJournal = MemberConfig.journalOf(GatewayDirectory.member(directory, 0));
         if (floor.token() > 0 && (!ids.contains(0) || Files.exists(firstJournal))) {
-            terminal.say("--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
+            terminal.printNotice("--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
                     + " to raise the floor of an existing journal, see: fencegate journal import --help");
         }
         final SharedMemory memory = SharedMemory.of(configuration);
@@ -125,20 +125,20 @@ public final class GatewayMembers {
             final Credentials credentials = Admissions.ofGateway(configuration, terminal);
             final GatewayConfig gateway = Gateways.config(configuration, directory, aeronDirectory.toString(), source)
                     .withCredentials(credentials);
-            final GatewayMember member = assembly.add(launch(id, aeronDirectory, gateway, floor, assembly));
+            final GatewayMember member = components.add(launch(id, aeronDirectory, gateway, floor, components));
             members.add(member);
-            DriverFiles.watchOwn(aeronDirectory, member::isRunning, assembly);
+            DriverFiles.watchOwn(aeronDirectory, member::isRunning, components);
         }
         if (members.size() == 1) {
-            awaitReady(members.get(0), assembly);
+            awaitReady(members.get(0), components);
         } else {
-            awaitLeader(members, assembly);
+            awaitLeader(members, components);
         }
         for (final GatewayMember member : members) {
-            terminal.say("gateway member started: node=" + member.memberId() + " members=" + count() + " leader="
+            terminal.printNotice("gateway member started: node=" + member.memberId() + " members=" + count() + " leader="
                     + member.isLeader() + " position=" + member.position());
         }
-        Gateways.announceAccess(configuration, keys.isPresent(), terminal);
+        Gateways.reportAccess(configuration, keys.isPresent(), terminal);
         return MemberConfig.clientChannel(addresses);
     }
 
@@ -147,14 +147,14 @@ public final class GatewayMembers {
             final Path aeronDirectory,
             final GatewayConfig gateway,
             final Floor floor,
-            final Assembly assembly) {
+            final Assembly components) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
             final MemberConfig config = MemberConfig.of(id, addresses, own, aeronDirectory)
                     .withGateway(gateway)
                     .withFloor(floor);
             return GatewayMember.launch(
-                    settings.apply(config), new Listener(assembly), () -> SharedMemory.protect(aeronDirectory));
+                    settings.apply(config), new Listener(components), () -> SharedMemory.protect(aeronDirectory));
         } catch (final CorruptFileException damaged) {
             throw new CommandException(
                     ExitCode.VIOLATION,
@@ -169,16 +169,16 @@ public final class GatewayMembers {
         }
     }
 
-    private void awaitReady(final GatewayMember member, final Assembly assembly) {
+    private void awaitReady(final GatewayMember member, final Assembly components) {
         final MemberAddress own = addresses.get(member.memberId());
         NodeState reported = NodeState.READY;
-        while (!await(() -> member.state() == NodeState.READY, HINT_NS, assembly)) {
+        while (!await(() -> member.state() == NodeState.READY, HINT_NS, components)) {
             if (member.state() != reported) {
                 reported = member.state();
                 final String activity = reported == NodeState.SEEDING
                         ? "is still recovering or copying its data; if that does not end,"
                         : "is still " + reported + ";";
-                terminal.say("gateway: member " + member.memberId() + " " + activity
+                terminal.printNotice("gateway: member " + member.memberId() + " " + activity
                         + " check that the other members are running and can reach UDP ports " + own.consensusPort()
                         + "-" + own.archivePort() + " and TCP port " + own.archivePort() + " of " + own.host());
             }
@@ -186,11 +186,11 @@ public final class GatewayMembers {
     }
 
     /** Copying or recovering a journal can take any time, so this times out only if no member makes progress. */
-    private static void awaitLeader(final List<GatewayMember> members, final Assembly assembly) {
+    private static void awaitLeader(final List<GatewayMember> members, final Assembly components) {
         final BooleanSupplier isUp = () -> members.stream().anyMatch(GatewayMember::isLeader)
                 && members.stream().allMatch(member -> member.state() == NodeState.READY);
         long positionsBefore = -1;
-        while (!await(isUp, LEADER_TIMEOUT_NS, assembly)) {
+        while (!await(isUp, LEADER_TIMEOUT_NS, components)) {
             final long positions =
                     members.stream().mapToLong(GatewayMember::position).sum();
             if (positions == positionsBefore
@@ -204,11 +204,11 @@ public final class GatewayMembers {
         }
     }
 
-    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Assembly assembly) {
-        final long beganNs = System.nanoTime();
+    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Assembly components) {
+        final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            assembly.checkWanted();
-            if (System.nanoTime() - beganNs > timeoutNs) {
+            components.checkDuringStartUp();
+            if (System.nanoTime() - startNs > timeoutNs) {
                 return false;
             }
             LockSupport.parkNanos(READY_POLL_NS);
@@ -217,18 +217,18 @@ public final class GatewayMembers {
     }
 
     /** Halts the process when a member fails, and logs the member's progress. */
-    private record Listener(Assembly assembly) implements NodeListener {
+    private record Listener(Assembly components) implements NodeListener {
         @Override
         public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
             // Without its shared memory, a member can fail in a way that looks like a wrong configuration.
-            assembly.checkParts();
+            components.runChecks();
             final ExitCode exitCode = switch (reason) {
                 case CONFIGURATION -> ExitCode.USAGE;
                 case DIRECTORY_OUTDATED, FILE_DAMAGED -> ExitCode.VIOLATION;
                 case SERVICE_FAILED -> ExitCode.IMPOSSIBLE;
                 case RESTART_REQUIRED, COMPONENT_LOST -> ExitCode.LOST;
             };
-            FailStop.stop(exitCode, message, cause);
+            FailStop.halt(exitCode, message, cause);
         }
 
         @Override

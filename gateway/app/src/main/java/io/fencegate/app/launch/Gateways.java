@@ -75,7 +75,7 @@ public final class Gateways {
             final Optional<SealKeyFile> keys,
             final Floor floor,
             final Terminal terminal,
-            final Assembly assembly) {
+            final Assembly components) {
         requireHeap(
                 configuration.get(Settings.GATEWAY_SESSIONS),
                 Runtime.getRuntime().maxMemory());
@@ -87,12 +87,12 @@ public final class Gateways {
         source.read();
         try {
             warmUp(configuration, aeronDirectory, terminal);
-            final Gateway gateway = assembly.add(
+            final Gateway gateway = components.add(
                     Gateway.launch(config, floor, (agent, cause) -> onFailure(agent, aeronDirectory, cause)));
             warnOfCopies(config.journal().directory(), terminal);
             return gateway;
-        } catch (final FloorMissingException forgotten) {
-            throw new CommandException(ExitCode.USAGE, forgotten.getMessage() + FLOOR_ADVICE);
+        } catch (final FloorMissingException missing) {
+            throw new CommandException(ExitCode.USAGE, missing.getMessage() + FLOOR_ADVICE);
         } catch (final JournalInUseException
                 | JournalForeignException
                 | SealKeyMissingException
@@ -131,21 +131,21 @@ public final class Gateways {
      * one has been lost.
      *
      * @param directory the data directory
-     * @param told the operator's token floor
+     * @param given the operator's token floor
      * @return that floor, or {@link Floor#NONE} if none was given and no fence can be missing
      * @throws CommandException USAGE if the journal's directory is unusable or holds something else
      */
-    public static Floor floorOf(final Configuration configuration, final Path directory, final Floor told) {
+    public static Floor floorOf(final Configuration configuration, final Path directory, final Floor given) {
         if (StateDirectory.hadJournal(directory)) {
-            return told;
+            return given;
         }
         final Path journal = journalOf(configuration, directory);
         if (Files.notExists(StateDirectory.sequencer(directory))) {
-            StateDirectory.makeJournal(journal);
+            StateDirectory.createJournalDirectory(journal);
         }
         try {
-            final boolean isBegun = Files.notExists(journal) || new JournalDirectory(journal).holdsJournal();
-            return isBegun || told.isTold() ? told : Floor.NONE;
+            final boolean mayHaveHadJournal = Files.notExists(journal) || new JournalDirectory(journal).holdsJournal();
+            return mayHaveHadJournal || given.isTold() ? given : Floor.NONE;
         } catch (final JournalForeignException foreign) {
             throw new CommandException(ExitCode.USAGE, foreign.getMessage());
         } catch (final UncheckedIOException unusable) {
@@ -166,34 +166,34 @@ public final class Gateways {
     }
 
     /** Prints what was recovered, and whether the gateway checks seals and logins. */
-    public static void announce(
+    public static void report(
             final Gateway gateway, final Configuration configuration, final boolean hasKey, final Terminal terminal) {
         final RecoveryReport report = gateway.report();
-        terminal.say("gateway started: journalId=" + String.format("%016x", report.journalId()) + " generation="
+        terminal.printNotice("gateway started: journalId=" + String.format("%016x", report.journalId()) + " generation="
                 + report.generation() + " resources=" + report.resources() + " checkpoint="
                 + report.checkpointPosition() + " records=" + report.records() + " ms="
                 + TimeUnit.NANOSECONDS.toMillis(report.elapsedNs())
                 + (report.floor() == 0 ? "" : " floor=" + Shapes.token(report.floor())));
-        final Cut cut = report.cut();
-        if (cut != null) {
-            terminal.say("truncated the journal's damaged, unsynced tail (typical after a power loss): file="
-                    + cut.file() + " position=" + cut.position() + " reason: " + cut.reason() + " records="
-                    + cut.salvaged() + "; the data remains in that file, and is copied to the journal's aside/"
+        final Cut truncation = report.cut();
+        if (truncation != null) {
+            terminal.printNotice("truncated the journal's damaged, unsynced tail (typical after a power loss): file="
+                    + truncation.file() + " position=" + truncation.position() + " reason: " + truncation.reason() + " records="
+                    + truncation.salvaged() + "; the data remains in that file, and is copied to the journal's aside/"
                     + " if there is space");
         }
-        announceAccess(configuration, hasKey, terminal);
+        reportAccess(configuration, hasKey, terminal);
     }
 
-    static void announceAccess(final Configuration configuration, final boolean hasKey, final Terminal terminal) {
+    static void reportAccess(final Configuration configuration, final boolean hasKey, final Terminal terminal) {
         if (configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
-            terminal.say(
+            terminal.printNotice(
                     "the gateway enforces external tokens, which have no seals: any client that may open a name can fence it;"
                             + " tokens.issuer=" + configuration.get(Settings.TOKENS_ISSUER));
         } else if (!hasKey) {
-            terminal.say("the gateway has no seal key: any client can forge a token and fence others;"
+            terminal.printNotice("the gateway has no seal key: any client can forge a token and fence others;"
                     + " set seal.key.file");
         }
-        terminal.say(
+        terminal.printNotice(
                 configuration.get(Settings.GATEWAY_CREDENTIALS_FILE).isPresent()
                         ? "the gateway requires a login"
                         : "gateway authentication is off: any client can connect;"
@@ -203,7 +203,7 @@ public final class Gateways {
     private static void warnOfCopies(final Path journal, final Terminal terminal) {
         final FileSystemKind kind = FileSystemKind.below(journal);
         if (!kind.hasLastingInodes()) {
-            terminal.say("the gateway cannot detect a restored journal on this file system: dir=" + journal + " type="
+            terminal.printNotice("the gateway cannot detect a restored journal on this file system: dir=" + journal + " type="
                     + kind + "; after a restore, start it once with --floor");
         }
     }
@@ -234,7 +234,7 @@ public final class Gateways {
         try {
             WarmUp.run(aeronDirectory, writes, JournalConfig.FREE_FLOOR_BYTES_DEFAULT);
         } catch (final UncheckedIOException | JournalForeignException unusable) {
-            terminal.say("warm-up failed, so the first writes will be slower: reason=" + Failures.describe(unusable)
+            terminal.printNotice("warm-up failed, so the first writes will be slower: reason=" + Failures.describe(unusable)
                     + "; warm-up needs space on a local disk for temporary files: dir="
                     + System.getProperty("java.io.tmpdir"));
         }
@@ -247,10 +247,10 @@ public final class Gateways {
             final SealKey.Source keys) {
         final Path journal = journalOf(configuration, directory);
         final Optional<String> udpRequests = configuration.get(Settings.GATEWAY_UDP_REQUESTS);
-        final Optional<String> udpAnswers = configuration.get(Settings.GATEWAY_UDP_ANSWERS);
+        final Optional<String> udpResponses = configuration.get(Settings.GATEWAY_UDP_RESPONSES);
         return new GatewayConfig(
                 aeronDirectory,
-                new Endpoints(true, udpRequests.orElse(null), udpAnswers.orElse(null)),
+                new Endpoints(true, udpRequests.orElse(null), udpResponses.orElse(null)),
                 new JournalConfig(
                                 journal,
                                 configuration.get(Settings.JOURNAL_SEGMENT_LENGTH),
@@ -280,7 +280,7 @@ public final class Gateways {
     /** An Aeron exception in an agent means that the driver is lost. Any other is an internal error. */
     private static void onFailure(final String agent, final String aeronDirectory, final Throwable cause) {
         if (cause instanceof AeronException) {
-            FailStop.stop(
+            FailStop.halt(
                     ExitCode.LOST,
                     "the media driver stopped, or the gateway was paused past the driver's timeout:" + " agent=" + agent
                             + " aeronDirectory=" + aeronDirectory
@@ -288,6 +288,6 @@ public final class Gateways {
                             + " recovers from its journal;",
                     cause);
         }
-        FailStop.stop(ExitCode.IMPOSSIBLE, "agent=" + agent, cause);
+        FailStop.halt(ExitCode.IMPOSSIBLE, "agent=" + agent, cause);
     }
 }

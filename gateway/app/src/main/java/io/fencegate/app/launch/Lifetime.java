@@ -17,23 +17,23 @@ public final class Lifetime implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 20;
     private static final int TERMINATED = 143;
 
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean isSignalled = new AtomicBoolean();
 
     private Lifetime() {}
 
     /** Installs the signal handlers. Call it first, so that a signal during start-up closes what was launched. */
-    public static Lifetime begin() {
-        final Lifetime lifetime = new Lifetime();
+    public static Lifetime install() {
+        final Lifetime shutdown = new Lifetime();
         for (final String signal : List.of("INT", "TERM", "HUP")) {
-            Signals.handle(signal, lifetime::onSignal);
+            Signals.handle(signal, shutdown::onSignal);
         }
-        return lifetime;
+        return shutdown;
     }
 
     /** Also requests shutdown when a stream, such as standard input, ends. */
-    public void endWith(final InputStream in) {
+    public void requestAtEndOf(final InputStream in) {
         final Thread watcher = new Thread(
                 () -> {
                     try {
@@ -42,9 +42,9 @@ public final class Lifetime implements AutoCloseable {
                             continue;
                         }
                     } catch (final IOException broken) {
-                        ended.countDown();
+                        requested.countDown();
                     }
-                    ended.countDown();
+                    requested.countDown();
                 },
                 "end-of-input");
         watcher.setDaemon(true);
@@ -54,7 +54,7 @@ public final class Lifetime implements AutoCloseable {
     /** Blocks until shutdown is requested. */
     public void await() {
         try {
-            ended.await();
+            requested.await();
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -63,7 +63,7 @@ public final class Lifetime implements AutoCloseable {
     /** Waits up to a timeout, and returns whether shutdown was requested. */
     public boolean await(final long timeoutMs) {
         try {
-            return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+            return requested.await(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return true;
@@ -71,8 +71,8 @@ public final class Lifetime implements AutoCloseable {
     }
 
     /** Returns whether shutdown was requested. */
-    public boolean isOver() {
-        return ended.getCount() == 0;
+    public boolean isRequested() {
+        return requested.getCount() == 0;
     }
 
     /** Reports that all components are closed, which cancels the watchdog. */
@@ -88,13 +88,13 @@ public final class Lifetime implements AutoCloseable {
             // Unlike a halt, this runs the hook that removes an embedded driver's directory.
             Runtime.getRuntime().exit(TERMINATED);
         }
-        ended.countDown();
-        final Thread watchdog = new Thread(this::cutShort, "end-of-role");
+        requested.countDown();
+        final Thread watchdog = new Thread(this::haltUnlessClosed, "end-of-role");
         watchdog.setDaemon(true);
         watchdog.start();
     }
 
-    private void cutShort() {
+    private void haltUnlessClosed() {
         try {
             if (!closed.await(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 Runtime.getRuntime().halt(TERMINATED);

@@ -40,7 +40,7 @@ public final class LocalGateways {
     private final List<Planned> planned = new ArrayList<>();
     private final Path directory;
     private final Terminal terminal;
-    private final Assembly assembly;
+    private final Assembly components;
 
     /** A validated gateway that is not launched yet; {@code members} is null for a single gateway. */
     private record Planned(Configuration configuration, Path directory, GatewayMembers members, Floor floor) {}
@@ -50,15 +50,15 @@ public final class LocalGateways {
      * starts.
      *
      * @param floor the operator's token floor, for every partition
-     * @param assembly releases the reserved ports, and closes the gateways
+     * @param components releases the reserved ports, and closes the gateways
      */
     public LocalGateways(
             final Configuration configuration,
             final Path directory,
             final Floor floor,
             final Terminal terminal,
-            final Assembly assembly) {
-        this.assembly = assembly;
+            final Assembly components) {
+        this.components = components;
         this.directory = directory;
         this.terminal = terminal;
         final int count = configuration.get(Settings.GATEWAY_PARTITIONS);
@@ -96,7 +96,7 @@ public final class LocalGateways {
             if (gateway.members() == null) {
                 channels.add(launchSingle(gateway, aeronDirectory, keys));
             } else {
-                channels.add(gateway.members().launch(keys, gateway.floor(), assembly));
+                channels.add(gateway.members().launch(keys, gateway.floor(), components));
                 GatewayDirectory.mark(gateway.directory(), gateway.members().count());
             }
             StateDirectory.markJournal(gateway.directory());
@@ -111,21 +111,21 @@ public final class LocalGateways {
         final boolean isOnly = planned.size() == 1;
         final String driver = isOnly
                 ? sharedDriver
-                : Drivers.launch(configuration, gateway.directory(), assembly).aeronDirectoryName();
-        Gateways.announce(
-                Gateways.launch(configuration, gateway.directory(), driver, keys, gateway.floor(), terminal, assembly),
+                : Drivers.launch(configuration, gateway.directory(), components).aeronDirectoryName();
+        Gateways.report(
+                Gateways.launch(configuration, gateway.directory(), driver, keys, gateway.floor(), terminal, components),
                 configuration,
                 keys.isPresent(),
                 terminal);
         return isOnly
                 ? Gateways.CHANNEL
                 : "aeron:udp?endpoint=" + configuration.text(Settings.GATEWAY_UDP_REQUESTS) + "|control="
-                        + configuration.text(Settings.GATEWAY_UDP_ANSWERS);
+                        + configuration.text(Settings.GATEWAY_UDP_RESPONSES);
     }
 
     private Planned plan(final Configuration configuration, final Path own, final Floor floor) {
         if (Settings.isReplicated(configuration)) {
-            final GatewayMembers members = GatewayMembers.all(configuration, own, terminal, assembly);
+            final GatewayMembers members = GatewayMembers.all(configuration, own, terminal, components);
             return new Planned(configuration, own, members, GatewayDirectory.floorOf(own, floor));
         }
         GatewayDirectory.requireSingle(own);
@@ -136,9 +136,9 @@ public final class LocalGateways {
         final Map<Setting<?>, String> values = new HashMap<>();
         values.put(Settings.GATEWAY_PARTITION, partition.toString());
         if (!Settings.isReplicated(system)) {
-            final int port = assembly.add(PortReservation.udp(HOST, 2)).first();
+            final int port = components.add(PortReservation.udp(HOST, 2)).first();
             values.put(Settings.GATEWAY_UDP_REQUESTS, HOST + ":" + port);
-            values.put(Settings.GATEWAY_UDP_ANSWERS, HOST + ":" + (port + 1));
+            values.put(Settings.GATEWAY_UDP_RESPONSES, HOST + ":" + (port + 1));
         }
         if (partition.index() > 0) {
             // The first partition's warm-up compiles the code for all of them.
@@ -149,7 +149,7 @@ public final class LocalGateways {
 
     private static void requireNoSettingOfOne(final Configuration configuration) {
         for (final Setting<?> setting : OF_ONE_GATEWAY) {
-            if (!configuration.text(setting).equals(setting.fallback())) {
+            if (!configuration.text(setting).equals(setting.defaultText())) {
                 throw new CommandException(
                         ExitCode.USAGE,
                         setting.name() + " (" + configuration.origin(setting)

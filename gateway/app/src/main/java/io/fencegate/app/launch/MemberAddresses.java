@@ -34,7 +34,7 @@ public final class MemberAddresses {
     }
 
     /** Returns the addresses for running all members in this process: as configured, or else on reserved ports. */
-    static List<MemberAddress> local(final Configuration configuration, final Assembly assembly) {
+    static List<MemberAddress> local(final Configuration configuration, final Assembly components) {
         final List<MemberAddress> members = configured(configuration);
         for (int id = 0; id < members.size(); id++) {
             requirePorts(
@@ -48,7 +48,7 @@ public final class MemberAddresses {
         final int count =
                 configuration.get(Settings.GATEWAY_NODES).orElse(Majority.THREE).count();
         while (members.size() < count) {
-            final PortReservation ports = assembly.add(PortReservation.udpAndLastTcp("localhost", MemberConfig.PORTS));
+            final PortReservation ports = components.add(PortReservation.udpAndLastTcp("localhost", MemberConfig.PORTS));
             members.add(MemberConfig.address("localhost", ports.first()));
         }
         return members;
@@ -81,10 +81,10 @@ public final class MemberAddresses {
             try {
                 members.add(MemberConfig.address(
                         endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1))));
-            } catch (final IllegalArgumentException wrong) {
+            } catch (final IllegalArgumentException invalid) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "gateway.members is invalid: " + wrong.getMessage() + "; each member uses " + MemberConfig.PORTS
+                        "gateway.members is invalid: " + invalid.getMessage() + "; each member uses " + MemberConfig.PORTS
                                 + " consecutive ports");
             }
         }
@@ -116,7 +116,7 @@ public final class MemberAddresses {
             }
             return "";
         } catch (final IOException taken) {
-            return "endpoint=" + member.at(port) + " reason=" + taken.getMessage();
+            return "endpoint=" + member.endpoint(port) + " reason=" + taken.getMessage();
         }
     }
 }

@@ -15,24 +15,24 @@ import net.openhft.affinity.Affinity;
  * <p>Used by the main thread. Each new thread pins itself before its agent starts.
  */
 final class PinnedThreads {
-    private final String told;
+    private final String settingText;
     private final List<String> names;
     private final List<Integer> cores;
     private final Map<String, String> spinning;
 
     /** The affinity of threads without a core. They would otherwise inherit that of a pinned creator. */
-    private final BitSet anywhere;
+    private final BitSet unpinnedAffinity;
 
     private PinnedThreads(
-            final String told,
+            final String settingText,
             final List<String> names,
             final List<Integer> cores,
             final Map<String, String> spinning) {
-        this.told = told;
+        this.settingText = settingText;
         this.names = names;
         this.cores = cores;
         this.spinning = spinning;
-        anywhere = cores.isEmpty() ? new BitSet() : Affinity.getAffinity();
+        unpinnedAffinity = cores.isEmpty() ? new BitSet() : Affinity.getAffinity();
     }
 
     /**
@@ -50,22 +50,22 @@ final class PinnedThreads {
             final Map<String, String> spinning,
             final Processors processors) {
         final List<Integer> cores = configuration.get(setting);
-        final String told = setting.name() + "=" + configuration.text(setting);
+        final String settingText = setting.name() + "=" + configuration.text(setting);
         if (cores.size() > names.size()) {
             throw new ConfigurationException(
-                    "more cores are listed than there are threads: " + told + " threads=" + names);
+                    "more cores are listed than there are threads: " + settingText + " threads=" + names);
         }
         for (final int core : cores) {
             if (!processors.isPinnable().test(core)) {
-                throw new ConfigurationException("the core is not available to this process: core=" + core + " " + told
+                throw new ConfigurationException("the core is not available to this process: core=" + core + " " + settingText
                         + "; choose other cores, or disable pinning with " + setting.name() + "=");
             }
         }
-        final PinnedThreads threads = new PinnedThreads(told, names, cores, spinning);
+        final PinnedThreads threads = new PinnedThreads(settingText, names, cores, spinning);
         spinning.forEach((name, reason) -> {
             if (names.indexOf(name) >= cores.size()) {
                 throw new ConfigurationException("a spinning thread needs its own core: thread=" + name + " " + reason
-                        + " " + told + "; list its core in " + setting.name() + " (" + String.join(", ", names)
+                        + " " + settingText + "; list its core in " + setting.name() + " (" + String.join(", ", names)
                         + "), or set " + reason.substring(0, reason.indexOf('=')) + "=backoff");
             }
         });
@@ -88,7 +88,7 @@ final class PinnedThreads {
                 if (!isSame && spins && some.cores.get(i).equals(others.cores.get(j))) {
                     throw new ConfigurationException(
                             "a spinning thread cannot share its core: core=" + some.cores.get(i) + " threads=" + one
-                                    + "," + other + " " + some.told + (some == others ? "" : " " + others.told));
+                                    + "," + other + " " + some.settingText + (some == others ? "" : " " + others.settingText));
                 }
             }
         }
@@ -127,7 +127,7 @@ final class PinnedThreads {
     }
 
     private void pin(final String name) {
-        final int place = names.indexOf(name);
-        Affinity.setAffinity(place >= 0 && place < cores.size() ? mask(cores.get(place)) : anywhere);
+        final int index = names.indexOf(name);
+        Affinity.setAffinity(index >= 0 && index < cores.size() ? mask(cores.get(index)) : unpinnedAffinity);
     }
 }

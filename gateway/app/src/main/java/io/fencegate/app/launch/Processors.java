@@ -21,12 +21,12 @@ record Processors(int shared, IntPredicate isShared, IntPredicate isPinnable) {
     }
 
     /** Returns the view of another process on this host, which may use cores that this one cannot. */
-    Processors ofOthers() {
+    Processors forOtherProcess() {
         return new Processors(shared, isShared, core -> true);
     }
 
     /** Returns the number of shared cores, plus those of the given cores that only pinned threads can use. */
-    int with(final Collection<Integer> cores) {
+    int countWith(final Collection<Integer> cores) {
         return shared
                 + (int) cores.stream()
                         .distinct()

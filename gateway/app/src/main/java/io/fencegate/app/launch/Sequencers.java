@@ -70,8 +70,8 @@ public final class Sequencers {
             final Path directory,
             final SealKey.Source keys,
             final Admission admission,
-            final Assembly assembly) {
-        final List<MemberEndpoints> members = localMembers(configuration, assembly);
+            final Assembly components) {
+        final List<MemberEndpoints> members = localMembers(configuration, components);
         final int nodes = members.size();
         if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
             throw new ConfigurationException(
@@ -92,14 +92,14 @@ public final class Sequencers {
                     SequencerConfig.embedded(members, directory, aeronDirectory, keys).stream()
                             .map(config -> config.withAdmission(admission)
                                     .withStorage(storage(configuration, config))
-                                    .withUpkeep(upkeep(configuration))
+                                    .withUpkeep(maintenance(configuration))
                                     .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                                     .withThreads(thread -> threads.named(thread.label())))
                             .toList();
-            final SequencerCluster cluster = assembly.add(SequencerCluster.launch(configs, new Nodes()));
+            final SequencerCluster cluster = components.add(SequencerCluster.launch(configs, new Nodes()));
             nodeDirectories.forEach(SharedMemory::protect);
-            nodeDirectories.forEach(nodeDirectory -> DriverFiles.watchOwn(nodeDirectory, assembly));
-            awaitLeader(cluster, assembly);
+            nodeDirectories.forEach(nodeDirectory -> DriverFiles.watchOwn(nodeDirectory, components));
+            awaitLeader(cluster, components);
             return cluster.ingressEndpoints();
         } catch (final DamagedFileException damaged) {
             throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
@@ -107,8 +107,8 @@ public final class Sequencers {
             throw new CommandException(ExitCode.USAGE, "the directory is in use: " + inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
-        } catch (final IllegalArgumentException wrong) {
-            throw new CommandException(ExitCode.USAGE, "cannot use the sequencer directory: " + wrong.getMessage());
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, "cannot use the sequencer directory: " + invalid.getMessage());
         }
     }
 
@@ -128,24 +128,24 @@ public final class Sequencers {
             final Path directory,
             final SealKey.Source keys,
             final Admission admission,
-            final Assembly assembly) {
+            final Assembly components) {
         final List<MemberEndpoints> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
         requirePorts(members, node, "");
         final Path aeronDirectory = SharedMemory.of(configuration).deployedNode(directory, node);
         SharedMemory.require(List.of(aeronDirectory));
         try {
-            final SequencerNode launched = assembly.add(SequencerNode.launch(
+            final SequencerNode launched = components.add(SequencerNode.launch(
                     SequencerConfig.deployed(node, members, directory.resolve("node" + node), aeronDirectory, keys)
                             .withAdmission(admission)
                             .withTimings(SequencerTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT)))
-                            .withUpkeep(upkeep(configuration))
+                            .withUpkeep(maintenance(configuration))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),
                     new Nodes()));
             SharedMemory.protect(aeronDirectory);
-            DriverFiles.watchOwn(aeronDirectory, assembly);
-            awaitReady(launched, members.get(node), assembly);
+            DriverFiles.watchOwn(aeronDirectory, components);
+            awaitReady(launched, members.get(node), components);
             return MemberEndpoints.ingressEndpoints(members);
         } catch (final DamagedFileException damaged) {
             throw new CommandException(ExitCode.VIOLATION, damaged.getMessage());
@@ -153,10 +153,10 @@ public final class Sequencers {
             throw new CommandException(ExitCode.USAGE, "the directory is in use: " + inUse.getMessage());
         } catch (final UncheckedIOException unusable) {
             throw unusable(directory, unusable);
-        } catch (final IllegalArgumentException wrong) {
+        } catch (final IllegalArgumentException invalid) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "invalid sequencer configuration: " + wrong.getMessage() + "; see sequencer.members and --node");
+                    "invalid sequencer configuration: " + invalid.getMessage() + "; see sequencer.members and --node");
         }
     }
 
@@ -165,14 +165,14 @@ public final class Sequencers {
             return configuration.get(Settings.SEQUENCER_MEMBERS).stream()
                     .map(Sequencers::member)
                     .toList();
-        } catch (final IllegalArgumentException wrong) {
-            throw new ConfigurationException("sequencer.members is invalid: " + wrong.getMessage() + "; each node uses "
+        } catch (final IllegalArgumentException invalid) {
+            throw new ConfigurationException("sequencer.members is invalid: " + invalid.getMessage() + "; each node uses "
                     + MemberEndpoints.PORTS + " consecutive ports");
         }
     }
 
     /** Returns the addresses of this process's nodes: as configured, or else on reserved loopback ports. */
-    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Assembly assembly) {
+    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Assembly components) {
         final List<MemberEndpoints> members = members(configuration);
         for (int node = 0; node < members.size(); node++) {
             requirePorts(
@@ -184,17 +184,17 @@ public final class Sequencers {
             return members;
         }
         final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
-        final int first = assembly.add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
+        final int first = components.add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
                 .first();
         return IntStream.range(0, nodes)
                 .mapToObj(node -> MemberEndpoints.of("localhost", first + node * MemberEndpoints.PORTS))
                 .toList();
     }
 
-    private static void awaitLeader(final SequencerCluster cluster, final Assembly assembly) {
+    private static void awaitLeader(final SequencerCluster cluster, final Assembly components) {
         final List<SequencerNode> nodes = cluster.nodes();
         if (!await(
-                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)), LEADER_TIMEOUT_MS, assembly)) {
+                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)), LEADER_TIMEOUT_MS, components)) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
                     "the sequencer did not elect a leader in time: nodes=" + nodes.size() + " waitedMs="
@@ -202,9 +202,9 @@ public final class Sequencers {
         }
     }
 
-    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Assembly assembly) {
+    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Assembly components) {
         Readiness reported = Readiness.READY;
-        while (!await(() -> isReady(node), FIREWALL_HINT_MS, assembly)) {
+        while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
             if (node.readiness() != reported) {
                 reported = node.readiness();
                 new Nodes()
@@ -221,10 +221,10 @@ public final class Sequencers {
         return node.readiness() == Readiness.READY;
     }
 
-    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Assembly assembly) {
+    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Assembly components) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (!condition.getAsBoolean()) {
-            assembly.checkWanted();
+            components.checkDuringStartUp();
             if (System.nanoTime() - deadlineNs > 0) {
                 return false;
             }
@@ -238,7 +238,7 @@ public final class Sequencers {
         return NodeStorage.of(node.directory(), node.aeronDirectory(), fileSyncLevel);
     }
 
-    private static UpkeepConfig upkeep(final Configuration configuration) {
+    private static UpkeepConfig maintenance(final Configuration configuration) {
         return UpkeepConfig.DEFAULT.withSnapshotLength(configuration.get(Settings.SEQUENCER_SNAPSHOT_LENGTH));
     }
 
@@ -327,19 +327,19 @@ public final class Sequencers {
     /** Halts the process when a node stops, and logs the nodes' progress. */
     private static final class Nodes implements StopListener {
         @Override
-        public void onStopped(final int member, final StopReason reason, final String fact, final Throwable cause) {
+        public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
             final ExitCode exitCode = switch (reason) {
                 case CONFIGURATION, KEY_MISSING -> ExitCode.USAGE;
                 case IMPOSSIBLE_STATE ->
                     cause instanceof DamagedFileException ? ExitCode.VIOLATION : ExitCode.IMPOSSIBLE;
                 case CLUSTER_LOST -> ExitCode.LOST;
             };
-            FailStop.stop(exitCode, fact, cause);
+            FailStop.halt(exitCode, message, cause);
         }
 
         @Override
-        public void onProgress(final int member, final String fact) {
-            ServerLog.writeLater(Level.INFO, "sequencer: " + fact);
+        public void onProgress(final int member, final String message) {
+            ServerLog.writeLater(Level.INFO, "sequencer: " + message);
         }
     }
 }

@@ -121,7 +121,7 @@ public final class SharedMemory {
     public List<Path> nodes(final Path directory) {
         return Stream.of(parent, overflow(directory))
                 .distinct()
-                .flatMap(place -> nodesIn(place, directory).stream())
+                .flatMap(base -> nodesIn(base, directory).stream())
                 .toList();
     }
 
@@ -129,20 +129,20 @@ public final class SharedMemory {
         return sequencerDirectory.toAbsolutePath().resolveSibling("buffers");
     }
 
-    private static boolean isSmall(final Path place) {
-        if (Files.notExists(place) && place.getParent() != null) {
-            return isSmall(place.getParent());
+    private static boolean isSmall(final Path base) {
+        if (Files.notExists(base) && base.getParent() != null) {
+            return isSmall(base.getParent());
         }
-        final long length = place.toFile().getTotalSpace();
+        final long length = base.toFile().getTotalSpace();
         return length > 0 && length < SMALL_LENGTH;
     }
 
     /**
      * Frees what killed clients left. On a small file system, lowers Aeron's defaults for the drivers of this process.
      */
-    private static void prepare(final Path place) {
-        ClientDriverDirectories.reclaim(place);
-        if (isSmall(place)) {
+    private static void prepare(final Path base) {
+        ClientDriverDirectories.reclaim(base);
+        if (isSmall(base)) {
             System.getProperties()
                     .putIfAbsent(io.aeron.driver.Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME, "1m");
             System.getProperties()
@@ -150,10 +150,10 @@ public final class SharedMemory {
         }
     }
 
-    private static List<Path> nodesIn(final Path place, final Path directory) {
+    private static List<Path> nodesIn(final Path base, final Path directory) {
         final String crc = crc(directory);
         final Pattern ours = Pattern.compile("fencegate-sequencer-" + crc + "-node\\d|fencegate-node\\d-" + crc);
-        try (Stream<Path> entries = Files.list(place)) {
+        try (Stream<Path> entries = Files.list(base)) {
             return entries.filter(entry ->
                             ours.matcher(entry.getFileName().toString()).matches())
                     .sorted()
@@ -176,28 +176,28 @@ public final class SharedMemory {
 
     private static void require(final List<Path> aeronDirectories, final MediaDriver.Context context) {
         final long needed = aeronDirectories.size() * driverLength(context);
-        final Path place = aeronDirectories.get(0).getParent();
+        final Path base = aeronDirectories.get(0).getParent();
         try {
-            Files.createDirectories(place);
+            Files.createDirectories(base);
             for (final Path aeronDirectory : aeronDirectories) {
                 requireOurs(aeronDirectory);
             }
-            long free = Files.getFileStore(place).getUsableSpace();
+            long free = Files.getFileStore(base).getUsableSpace();
             for (final Path aeronDirectory : aeronDirectories) {
                 free += length(aeronDirectory);
             }
             if (free < needed) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "no space in the shared-memory directory: dir=" + place + " needed=" + needed / MIB + "m free="
+                        "no space in the shared-memory directory: dir=" + base + " needed=" + needed / MIB + "m free="
                                 + free / MIB + "m drivers=" + aeronDirectories.size()
-                                + "; free some, enlarge it (mount -o remount,size=512m " + place
+                                + "; free some, enlarge it (mount -o remount,size=512m " + base
                                 + ", or docker run --shm-size=512m), or set memory.directory to another directory");
             }
         } catch (final IOException unusable) {
             throw new CommandException(
                     ExitCode.USAGE,
-                    "cannot use the shared-memory directory: dir=" + place + " reason="
+                    "cannot use the shared-memory directory: dir=" + base + " reason="
                             + unusable.getClass().getSimpleName() + ": " + unusable.getMessage()
                             + "; set memory.directory to another directory");
         }

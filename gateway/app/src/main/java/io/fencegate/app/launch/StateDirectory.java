@@ -50,7 +50,7 @@ public final class StateDirectory implements AutoCloseable {
      *
      * @throws CommandException USAGE if another process holds the lock, or the directory is not writable
      */
-    public static StateDirectory claim(final Path path, final String role) {
+    public static StateDirectory lock(final Path path, final String role) {
         requireNoBackup(path);
         final Path file = path.resolve(role + ".lock");
         try {
@@ -95,7 +95,7 @@ public final class StateDirectory implements AutoCloseable {
      *
      * @throws CommandException USAGE if it cannot be created
      */
-    static void makeJournal(final Path journal) {
+    static void createJournalDirectory(final Path journal) {
         requireNoBackup(journal);
         try {
             new JournalDirectory(journal).make();

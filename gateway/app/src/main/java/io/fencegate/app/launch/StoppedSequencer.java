@@ -30,8 +30,8 @@ public final class StoppedSequencer {
 
     /** Starts the data directory's sequencer, and returns a configuration with which a client reaches it. */
     public static Configuration launch(
-            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly assembly) {
-        assembly.add(StateDirectory.claim(directory, "up"));
+            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly components) {
+        components.add(StateDirectory.lock(directory, "up"));
         final SealKeyFile keys = SealKeyFile.configured(configuration)
                 .orElseGet(() -> new SealKeyFile(StateDirectory.sealKey(directory)));
         final String endpoints = Sequencers.launch(
@@ -40,7 +40,7 @@ public final class StoppedSequencer {
                 StateDirectory.sequencer(directory),
                 keys::all,
                 Admissions.ofSequencer(configuration, terminal),
-                assembly);
+                components);
         return configuration.with(
                 Map.of(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints, Settings.CLIENT_AERON_DIRECTORY, ""),
                 "the local sequencer");

@@ -45,7 +45,7 @@ final class ThreadLayout {
             }
             return idle == ThreadsIdle.WAKE ? Threading.SHARED.withWakeUps() : Threading.SHARED;
         }
-        final int count = processors.with(cores);
+        final int count = processors.countWith(cores);
         if (count < DEDICATED_CORES_MIN) {
             throw new ConfigurationException("threads.mode=dedicated needs " + DEDICATED_CORES_MIN
                     + " cores or more: cores=" + count + "; set threads.mode=shared and threads.idle=backoff,"
@@ -72,14 +72,14 @@ final class ThreadLayout {
         final Processors processors = Processors.ofMachine();
         requireApartFromDriver(others, configuration, processors);
         if (configuration.get(Settings.THREADS_MODE) != ThreadsMode.PINNED) {
-            PinnedThreads.requireApart(others, pinned(configuration, processors.ofOthers()));
+            PinnedThreads.requireApart(others, pinned(configuration, processors.forOtherProcess()));
         }
     }
 
     private static void requireApartFromDriver(
             final PinnedThreads threads, final Configuration configuration, final Processors processors) {
         if (!threads.isEmpty() && !configuration.get(Settings.DRIVER_CORES).isEmpty()) {
-            PinnedThreads.requireApart(threads, DriverThreads.of(configuration, processors.ofOthers()));
+            PinnedThreads.requireApart(threads, DriverThreads.of(configuration, processors.forOtherProcess()));
         }
     }
 

@@ -32,7 +32,7 @@ final class ToldKeys implements SealKey.Source {
         } catch (final RuntimeException failure) {
             if (keysLast != null && !failureLast.equals(failure.getMessage())) {
                 failureLast = String.valueOf(failure.getMessage());
-                terminal.sayAside("the gateway cannot reload its seal keys and keeps the current ones: " + failureLast);
+                terminal.printNoticeAsync("the gateway cannot reload its seal keys and keeps the current ones: " + failureLast);
             }
             throw failure;
         }
@@ -40,7 +40,7 @@ final class ToldKeys implements SealKey.Source {
 
     private void onRead(final String keys) {
         if (keysLast != null && !keysLast.equals(keys)) {
-            terminal.sayAside("the gateway reloaded its seal keys: fingerprints=" + keys);
+            terminal.printNoticeAsync("the gateway reloaded its seal keys: fingerprints=" + keys);
         }
         keysLast = keys;
         failureLast = "";

@@ -31,11 +31,11 @@ final class WholeFile {
      * @throws IOException if it cannot be written; a {@code FileAlreadyExistsException} if it exists
      */
     static void create(final Path file, final String text) throws IOException {
-        final Path fresh = write(file, text);
+        final Path temporary = write(file, text);
         try {
-            Files.createLink(file, fresh);
+            Files.createLink(file, temporary);
         } finally {
-            Files.delete(fresh);
+            Files.delete(temporary);
         }
         JournalDirectory.sync(file.toAbsolutePath().getParent());
     }
@@ -47,38 +47,38 @@ final class WholeFile {
     static void replace(final Path file, final String text) throws IOException {
         final boolean exists = Files.exists(file);
         final Path real = exists ? file.toRealPath() : file;
-        final Path fresh = write(real, text);
+        final Path temporary = write(real, text);
         try {
             if (exists) {
                 final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(real);
                 if (mode.contains(PosixFilePermission.GROUP_READ)) {
-                    Files.setAttribute(fresh, "posix:group", Files.getAttribute(real, "posix:group"));
+                    Files.setAttribute(temporary, "posix:group", Files.getAttribute(real, "posix:group"));
                 }
-                Files.setPosixFilePermissions(fresh, mode);
-                Files.setOwner(fresh, Files.getOwner(real));
+                Files.setPosixFilePermissions(temporary, mode);
+                Files.setOwner(temporary, Files.getOwner(real));
             }
-            Files.move(fresh, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
         }
         JournalDirectory.sync(real.toAbsolutePath().getParent());
     }
 
     private static Path write(final Path file, final String text) throws IOException {
-        final Path fresh = Files.createTempFile(
+        final Path temporary = Files.createTempFile(
                 file.toAbsolutePath().getParent(),
                 file.getFileName().toString(),
                 ".new",
                 PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-        try (FileChannel channel = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             final ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
             channel.force(true);
-            return fresh;
+            return temporary;
         } catch (final IOException e) {
-            Files.delete(fresh);
+            Files.delete(temporary);
             throw e;
         }
     }

@@ -32,7 +32,7 @@ public final class AcquireCommand extends LeasingCommand {
     }
 
     @Override
-    String purpose() {
+    String nextStep() {
         return "the lease was granted";
     }
 
@@ -40,10 +40,10 @@ public final class AcquireCommand extends LeasingCommand {
     int onGranted(final FencegateClient client, final Lease lease, final PassedSignals signals) {
         try {
             print(Shapes.lease("GRANTED", lease), lease.ticket());
-        } catch (final OutputClosedException unread) {
+        } catch (final OutputClosedException closed) {
             // Nobody received the ticket, so the lease would block the resource for its whole TTL.
             release(client, lease);
-            throw unread;
+            throw closed;
         }
         return ExitCode.DONE.code();
     }

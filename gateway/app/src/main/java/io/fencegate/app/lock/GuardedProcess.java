@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * streams and process group, so Ctrl-C and job control reach it directly. If either this process or the supervisor is
  * killed, the other one terminates the program's process tree.
  *
- * <p>Not thread-safe, except for {@link #pass}.
+ * <p>Not thread-safe, except for {@link #forward}.
  */
 final class GuardedProcess {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -77,7 +77,7 @@ final class GuardedProcess {
     }
 
     /** Forwards a signal, named without SIG, only to the program, which may want to stop its workers in order. */
-    void pass(final String signal) {
+    void forward(final String signal) {
         state.addSignal(PassedSignals.NUMBERS.get(signal));
     }
 
@@ -87,13 +87,13 @@ final class GuardedProcess {
         state.set(Slot.STOP, 1);
         await(graceNs + 2 * ProcessTree.KILL_TIMEOUT_NS);
         state.unlink();
-        final int reported = (int) state.get(Slot.ENDING);
+        final int reported = (int) state.get(Slot.OUTCOME);
         if (reported != 0) {
             return ProcessTree.Ending.values()[reported - 1];
         }
         // The lease is not renewed meanwhile, so the grace period must not outlast it.
         final long allowedNs = Math.min(graceNs, state.get(Slot.DEADLINE_NS) - stoppedNs);
-        return tree.end(() -> System.nanoTime() - stoppedNs >= allowedNs);
+        return tree.terminate(() -> System.nanoTime() - stoppedNs >= allowedNs);
     }
 
     private boolean await(final long timeoutNs) {

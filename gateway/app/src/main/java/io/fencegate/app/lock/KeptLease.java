@@ -41,7 +41,7 @@ final class KeptLease implements LeaseListener {
     @Override
     public void onDanger(final Lease lease, final long remainingNs) {
         // Blocking on the terminal would delay the renewal.
-        terminal.sayAside("the lease may expire soon: resource=" + lease.resource() + " remainingMs="
+        terminal.printNoticeAsync("the lease may expire soon: resource=" + lease.resource() + " remainingMs="
                 + TimeUnit.NANOSECONDS.toMillis(remainingNs)
                 + "; the sequencer has not confirmed the renewal, retrying");
     }

@@ -45,10 +45,10 @@ abstract class LeasingCommand extends CallCommand {
     private String wait;
 
     private Duration timeToLive;
-    private Duration patience;
+    private Duration waitTime;
 
-    LeasingCommand(final Terminal terminal, final Side side) {
-        super(terminal, side);
+    LeasingCommand(final Terminal terminal, final Side target) {
+        super(terminal, target);
     }
 
     @Override
@@ -56,24 +56,24 @@ abstract class LeasingCommand extends CallCommand {
         requireName(name);
         ttl = ttl != null ? ttl : ttlOfUrl().orElse(TTL_DEFAULT);
         timeToLive = Durations.read("--ttl", ttl, 50);
-        patience = Durations.read("--wait", wait, 0);
+        waitTime = Durations.read("--wait", wait, 0);
     }
 
     @Override
-    protected final int ask(final FencegateClient client) {
-        final PassedSignals signals = PassedSignals.begin();
+    protected final int execute(final FencegateClient client) {
+        final PassedSignals signals = PassedSignals.install();
         final Lease lease;
         try {
             lease = acquire(client, signals);
         } catch (final WaitCancelledException cancelled) {
             return endedBySignal(signals);
-        } catch (final NotReachableException unanswered) {
-            if (signals.isAny()) {
+        } catch (final NotReachableException failure) {
+            if (signals.hasSignal()) {
                 return endedBySignal(signals);
             }
-            throw unanswered;
+            throw failure;
         }
-        if (signals.isAny()) {
+        if (signals.hasSignal()) {
             release(client, lease);
             return endedBySignal(signals);
         }
@@ -86,49 +86,49 @@ abstract class LeasingCommand extends CallCommand {
         } catch (final LeaseLostException ended) {
             // The lease has already ended.
             return;
-        } catch (final FencegateException unanswered) {
-            sayUnreleased(unanswered);
+        } catch (final FencegateException failure) {
+            reportUnreleased(failure);
         }
     }
 
-    final void sayUnreleased(final RuntimeException reason) {
-        terminal().say("could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
+    final void reportUnreleased(final RuntimeException reason) {
+        terminal().printNotice("could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
     }
 
     /** Runs the rest of the command with the granted lease, and returns the exit code. */
     abstract int onGranted(FencegateClient client, Lease lease, PassedSignals signals);
 
     /** Returns the end of the message "interrupted by a signal before …". */
-    abstract String purpose();
+    abstract String nextStep();
 
     /** Acquires the lease, and shows the queue position while waiting. */
     private Lease acquire(final FencegateClient client, final PassedSignals signals) {
-        final long askedNs = System.nanoTime();
-        final PendingLease pending = client.offerAcquire(name, timeToLive, patience);
-        int place = 0;
+        final long startNs = System.nanoTime();
+        final PendingLease pending = client.offerAcquire(name, timeToLive, waitTime);
+        int position = 0;
         boolean isCancelled = false;
         while (!pending.isDone()) {
             if (client.poll() == 0) {
                 LockSupport.parkNanos(IDLE_NS);
             }
-            if (pending.place() != place) {
-                place = pending.place();
-                progress().now("waiting for the lease on resource=" + name + ", position " + place + " in the queue");
+            if (pending.place() != position) {
+                position = pending.place();
+                progress().update("waiting for the lease on resource=" + name + ", position " + position + " in the queue");
             }
-            if (signals.isAny() && !isCancelled) {
+            if (signals.hasSignal() && !isCancelled) {
                 pending.cancel();
                 isCancelled = true;
             }
         }
         final Lease lease = pending.lease();
-        if (place == 0) {
-            warnOfShortTime(timeToLive, askedNs);
+        if (position == 0) {
+            warnOfShortTtl(timeToLive, startNs);
         }
         return lease;
     }
 
     final int endedBySignal(final PassedSignals signals) {
-        terminal().say("interrupted by a signal before " + purpose());
+        terminal().printNotice("interrupted by a signal before " + nextStep());
         return signals.exitCode();
     }
 

@@ -68,7 +68,7 @@ public final class LockCommand extends LeasingCommand {
     private static final Set<Verdict> MISCONFIGURED = Set.of(Verdict.WRONG_PARTITION, Verdict.WRONG_ISSUER);
 
     /** How long to wait for the gateway before starting CMD anyway. CMD may have nothing to write. */
-    private static final long GATEWAY_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long GATEWAY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -101,13 +101,13 @@ public final class LockCommand extends LeasingCommand {
         program.check("no lease was acquired");
         if (!ProcessCalls.load()) {
             terminal()
-                    .say("orphaned processes will not be terminated when the lease ends:"
+                    .printNotice("orphaned processes will not be terminated when the lease ends:"
                             + " that needs 64-bit Linux and native code; " + NativeDirectory.REMEDY);
         }
     }
 
     @Override
-    String purpose() {
+    String nextStep() {
         return "CMD was started";
     }
 
@@ -148,7 +148,7 @@ public final class LockCommand extends LeasingCommand {
         }
         if (unopened != null) {
             terminal()
-                    .say("could not open the resource at the gateway before starting CMD: " + unopened.getMessage()
+                    .printNotice("could not open the resource at the gateway before starting CMD: " + unopened.getMessage()
                             + " CMD starts anyway; its first write raises the fence.");
         }
         return kept;
@@ -156,11 +156,11 @@ public final class LockCommand extends LeasingCommand {
 
     private FencegateException tryOpen(
             final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
-        final long askedNs = System.nanoTime();
-        final long patienceNs = Math.min(timeoutNs(), GATEWAY_PATIENCE_NS);
+        final long startNs = System.nanoTime();
+        final long waitNs = Math.min(timeoutNs(), GATEWAY_TIMEOUT_NS);
         final FencedWriter writer = client.openAsync(kept.keeper().lease().grant());
-        while (writer.state() == WriterState.OPENING && !kept.isLost() && !signals.isAny()) {
-            if (System.nanoTime() - askedNs > patienceNs) {
+        while (writer.state() == WriterState.OPENING && !kept.isLost() && !signals.hasSignal()) {
+            if (System.nanoTime() - startNs > waitNs) {
                 writer.close();
                 return new NotReachableException("unreachable=gateway resource=" + name(), null);
             }
@@ -179,14 +179,14 @@ public final class LockCommand extends LeasingCommand {
         try {
             final Lease healed = client.healer().heal(lease.grant(), fenced);
             terminal()
-                    .say(refusalCause(fenced) + "; the lease was released and acquired again: resource=" + name()
+                    .printNotice(refusalCause(fenced) + "; the lease was released and acquired again: resource=" + name()
                             + " token=" + Shapes.token(healed.token()));
             return healed;
         } catch (final LeaseLostException lost) {
             throw lost;
         } catch (final LeaseRefusedException unproven) {
             terminal()
-                    .say(refusalCause(fenced) + ", and the lease could not be acquired again: " + fenced.details()
+                    .printNotice(refusalCause(fenced) + ", and the lease could not be acquired again: " + fenced.details()
                             + "; reason: " + unproven.details()
                             + "; writes will be refused: have an operator run fencegate raise-floor "
                             + fenced.fenceToken() + ", then run this command again");
@@ -205,15 +205,15 @@ public final class LockCommand extends LeasingCommand {
      * that was granted too slowly to count as confirmed can still be confirmed by that renewal.
      */
     private void awaitConfirmation(final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
-        final long askedNs = System.nanoTime();
-        final long patienceNs = Math.min(timeoutNs(), timeToLive().toNanos());
-        while (!kept.isFresh() && !kept.isLost() && !signals.isAny() && System.nanoTime() - askedNs < patienceNs) {
+        final long startNs = System.nanoTime();
+        final long waitNs = Math.min(timeoutNs(), timeToLive().toNanos());
+        while (!kept.isFresh() && !kept.isLost() && !signals.hasSignal() && System.nanoTime() - startNs < waitNs) {
             if (client.poll() == 0) {
                 LockSupport.parkNanos(IDLE_NS);
             }
         }
-        final long roundTripNs = System.nanoTime() - askedNs;
-        if (signals.isAny() || kept.isFresh()) {
+        final long roundTripNs = System.nanoTime() - startNs;
+        if (signals.hasSignal() || kept.isFresh()) {
             return;
         }
         if (kept.isLost()) {
@@ -246,14 +246,14 @@ public final class LockCommand extends LeasingCommand {
             return endedBySignal(signals);
         }
         boolean hasEnded = false;
-        final ProcessTree.Ending ending;
+        final ProcessTree.Ending outcome;
         try {
             hasEnded = renewUntilExit(client, kept, process);
         } finally {
-            ending = process.stop();
-            report(hasEnded ? "the rest of CMD's process tree" : "CMD", ending);
+            outcome = process.stop();
+            report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
-        if (hasEnded && ending != ProcessTree.Ending.SURVIVED) {
+        if (hasEnded && outcome != ProcessTree.Ending.SURVIVED) {
             release(client, kept);
         } else {
             kept.keeper().close();
@@ -284,15 +284,15 @@ public final class LockCommand extends LeasingCommand {
         return false;
     }
 
-    private void report(final String what, final ProcessTree.Ending ending) {
-        if (ending == ProcessTree.Ending.SURVIVED) {
+    private void report(final String what, final ProcessTree.Ending outcome) {
+        if (outcome == ProcessTree.Ending.SURVIVED) {
             terminal()
-                    .say(what + " survived SIGKILL, so the lease is not released; look for processes of another user"
+                    .printNotice(what + " survived SIGKILL, so the lease is not released; look for processes of another user"
                             + " and for processes that hang in I/O");
-        } else if (ending != ProcessTree.Ending.EMPTY) {
+        } else if (outcome != ProcessTree.Ending.EMPTY) {
             terminal()
-                    .say(what + " was terminated with SIGTERM"
-                            + (ending == ProcessTree.Ending.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
+                    .printNotice(what + " was terminated with SIGTERM"
+                            + (outcome == ProcessTree.Ending.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
         }
     }
 
@@ -311,8 +311,8 @@ public final class LockCommand extends LeasingCommand {
             release.check();
         } catch (final LeaseLostException late) {
             kept.onLost(new LeaseLoss(name(), late.ourToken(), late.end(), late.currentToken(), late.currentHolder()));
-        } catch (final FencegateException unanswered) {
-            sayUnreleased(unanswered);
+        } catch (final FencegateException failure) {
+            reportUnreleased(failure);
         }
     }
 

@@ -25,14 +25,14 @@ final class PassedSignals {
     PassedSignals() {}
 
     /** Creates a forwarder that handles SIGINT, SIGTERM and SIGHUP from now on. */
-    static PassedSignals begin() {
+    static PassedSignals install() {
         final PassedSignals signals = new PassedSignals();
         NUMBERS.keySet().forEach(name -> Signals.handle(name, () -> signals.onSignal(name)));
         return signals;
     }
 
     /** Returns whether any signal has arrived. */
-    boolean isAny() {
+    boolean hasSignal() {
         synchronized (lock) {
             return first != null;
         }
@@ -64,15 +64,15 @@ final class PassedSignals {
     void onSignal(final String name) {
         // A program that was not running yet was not in the process group, and got no signal from the terminal.
         final boolean wasRunning = target != null;
-        final boolean isImpatient;
+        final boolean isRepeated;
         synchronized (lock) {
-            isImpatient = target == null && first != null;
+            isRepeated = target == null && first != null;
             first = first == null ? name : first;
-            if (target != null && (!name.equals("INT") || !wasRunning || !isSentToAll())) {
-                target.pass(name);
+            if (target != null && (!name.equals("INT") || !wasRunning || !isInForegroundGroup())) {
+                target.forward(name);
             }
         }
-        if (isImpatient) {
+        if (isRepeated) {
             // Cancelling takes too long for the user. A shutdown hook still removes the driver's directory.
             Runtime.getRuntime().exit(SIGNAL_BASE + NUMBERS.get(name));
         }
@@ -82,7 +82,7 @@ final class PassedSignals {
      * Returns whether this process is in the terminal's foreground group, where Ctrl-C reaches the program directly. It
      * must not get SIGINT twice, because many programs abort on the second one.
      */
-    private static boolean isSentToAll() {
+    private static boolean isInForegroundGroup() {
         try {
             final String stat = Files.readString(Path.of("/proc/self/stat"));
             final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

@@ -66,7 +66,7 @@ final class ProcessTree implements AutoCloseable {
     }
 
     /** Sends SIGTERM to every process, and SIGKILL to those that are left when the grace period is over. */
-    Ending end(final BooleanSupplier isGraceOver) {
+    Ending terminate(final BooleanSupplier isGraceOver) {
         if (!scan()) {
             return Ending.EMPTY;
         }

@@ -99,14 +99,14 @@ final class Supervisor {
         // CMD keeps the terminal and the process group; a SIGKILL or SIGSTOP to that group must not reach this process.
         ProcessCalls.leaveSession();
         while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) && !mustStop()) {
-            passSignals(process);
+            forwardSignals(process);
             tree.reapOrphans();
         }
         final long stoppedNs = System.nanoTime();
-        final ProcessTree.Ending ending =
-                tree.end(() -> System.nanoTime() - stoppedNs >= graceNs || isOrphaned() && isExpired());
-        state.set(Slot.ENDING, ending.ordinal() + 1);
-        return ending == ProcessTree.Ending.SURVIVED && process.isAlive() ? ExitCode.REFUSED.code() : process.waitFor();
+        final ProcessTree.Ending outcome =
+                tree.terminate(() -> System.nanoTime() - stoppedNs >= graceNs || isOrphaned() && isExpired());
+        state.set(Slot.OUTCOME, outcome.ordinal() + 1);
+        return outcome == ProcessTree.Ending.SURVIVED && process.isAlive() ? ExitCode.REFUSED.code() : process.waitFor();
     }
 
     private boolean mustStop() {
@@ -128,7 +128,7 @@ final class Supervisor {
                 .isEmpty();
     }
 
-    private void passSignals(final Process process) throws InterruptedException {
+    private void forwardSignals(final Process process) throws InterruptedException {
         for (long signals = state.set(Slot.SIGNALS, 0); signals != 0; signals &= signals - 1) {
             try {
                 new ProcessBuilder(

@@ -29,7 +29,7 @@ final class SupervisorState {
         /** Set when the supervisor saw the deadline pass. */
         EXPIRED,
         /** One more than the ordinal of the {@link ProcessTree.Ending}, once the supervisor is done. */
-        ENDING
+        OUTCOME
     }
 
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());

@@ -10,33 +10,33 @@ import io.fencegate.app.cli.ExitCode;
  * @param ready the message with which it reported that it is ready
  */
 public record Actor(ChildProcess process, Facts ready) {
-    private static final long ANSWER_TIMEOUT_MS = 45_000;
+    private static final long RESPONSE_TIMEOUT_MS = 45_000;
 
     /** Sends a request without waiting. A paused process executes it when it resumes. */
-    public void tell(final Facts order) {
-        process.send(order.toString());
+    public void send(final Facts request) {
+        process.send(request.toString());
     }
 
     /** Waits for the response to the oldest outstanding request. */
     public Facts await() {
-        return Facts.parse(process.await(ANSWER_TIMEOUT_MS));
+        return Facts.parse(process.await(RESPONSE_TIMEOUT_MS));
     }
 
     /**
      * Sends a request and waits for its response.
      *
-     * @param word the expected type of the response
+     * @param type the expected type of the response
      * @throws CommandException VIOLATION if the response has another type
      */
-    public Facts demand(final Facts order, final String word) {
-        tell(order);
-        final Facts answer = await();
-        if (!answer.word().equals(word)) {
+    public Facts call(final Facts request, final String type) {
+        send(request);
+        final Facts response = await();
+        if (!response.type().equals(type)) {
             throw new CommandException(
                     ExitCode.VIOLATION,
-                    "the scenario failed: " + process.name() + " responded to " + order.word() + " with "
-                            + answer.describe() + "; expected " + word);
+                    "the scenario failed: " + process.name() + " responded to " + request.type() + " with "
+                            + response.describe() + "; expected " + type);
         }
-        return answer;
+        return response;
     }
 }

@@ -262,13 +262,13 @@ public final class ChildProcess implements AutoCloseable {
     private CommandException lost(final String reason) {
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "a process failed: name=" + name + " pid=" + pid() + " reason=" + reason + lastWords());
+                "a process failed: name=" + name + " pid=" + pid() + " reason=" + reason + lastLogLine());
     }
 
-    private String lastWords() {
+    private String lastLogLine() {
         try {
-            final List<String> said = Files.readAllLines(log);
-            return said.isEmpty() ? "" : "; last log line: " + said.get(said.size() - 1);
+            final List<String> logged = Files.readAllLines(log);
+            return logged.isEmpty() ? "" : "; last log line: " + logged.get(logged.size() - 1);
         } catch (final IOException unreadable) {
             return "";
         }

@@ -11,28 +11,28 @@ import java.util.Map;
  * <p>Not thread-safe.
  */
 public final class Facts {
-    private final String word;
+    private final String type;
     private final Map<String, String> values = new LinkedHashMap<>();
 
-    private Facts(final String word) {
-        this.word = word;
+    private Facts(final String type) {
+        this.type = type;
     }
 
     /** Creates a message without fields. */
-    public static Facts of(final String word) {
-        return new Facts(word);
+    public static Facts of(final String type) {
+        return new Facts(type);
     }
 
     /** Parses the output of {@link #toString}. */
     public static Facts parse(final String line) {
         final String[] parts = line.split(" ");
-        final Facts facts = new Facts(parts[0]);
+        final Facts message = new Facts(parts[0]);
         for (int i = 1; i < parts.length; i++) {
             final int split = parts[i].indexOf('=');
             final byte[] value = Base64.getUrlDecoder().decode(parts[i].substring(split + 1));
-            facts.values.put(parts[i].substring(0, split), new String(value, StandardCharsets.UTF_8));
+            message.values.put(parts[i].substring(0, split), new String(value, StandardCharsets.UTF_8));
         }
-        return facts;
+        return message;
     }
 
     /** Adds a field as text, and returns this. The name must not contain a space. */
@@ -41,8 +41,8 @@ public final class Facts {
         return this;
     }
 
-    public String word() {
-        return word;
+    public String type() {
+        return type;
     }
 
     /** Returns a field's text, or null if there is no such field. */
@@ -57,7 +57,7 @@ public final class Facts {
 
     /** Formats the message for people, without encoding its values. */
     public String describe() {
-        final StringBuilder text = new StringBuilder(word);
+        final StringBuilder text = new StringBuilder(type);
         values.forEach(
                 (name, value) -> text.append(' ').append(name).append('=').append(value));
         return text.toString();
@@ -65,7 +65,7 @@ public final class Facts {
 
     @Override
     public String toString() {
-        final StringBuilder line = new StringBuilder(word);
+        final StringBuilder line = new StringBuilder(type);
         values.forEach((name, value) -> line.append(' ')
                 .append(name)
                 .append('=')

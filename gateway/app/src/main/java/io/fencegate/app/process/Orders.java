@@ -24,11 +24,11 @@ public final class Orders {
 
     /** Starts reading. */
     public static Orders of(final InputStream in) {
-        final Orders orders = new Orders();
-        final Thread reader = new Thread(() -> orders.read(in), "input");
+        final Orders requests = new Orders();
+        final Thread reader = new Thread(() -> requests.read(in), "input");
         reader.setDaemon(true);
         reader.start();
-        return orders;
+        return requests;
     }
 
     /**

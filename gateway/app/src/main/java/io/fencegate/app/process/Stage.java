@@ -17,16 +17,16 @@ import java.util.stream.Stream;
  * <p>Not thread-safe. A shutdown hook cleans up if it is not closed.
  */
 public final class Stage implements AutoCloseable {
-    private static final String COMMAND_LINE = "io.fencegate.app.Fencegate";
+    private static final String MAIN_CLASS = "io.fencegate.app.Fencegate";
     private static final long READY_TIMEOUT_MS = 60_000;
 
     private final Path directory;
     private final boolean keep;
-    private final List<ChildProcess> roles = new CopyOnWriteArrayList<>();
-    private final List<ChildProcess> actors = new CopyOnWriteArrayList<>();
+    private final List<ChildProcess> servers = new CopyOnWriteArrayList<>();
+    private final List<ChildProcess> workers = new CopyOnWriteArrayList<>();
     private final List<Path> leftovers = new CopyOnWriteArrayList<>();
-    private volatile boolean cleared;
-    private final Thread hook = new Thread(this::clear, "end-of-stage");
+    private volatile boolean isClosed;
+    private final Thread hook = new Thread(this::cleanUp, "end-of-stage");
 
     private Stage(final Path directory, final boolean keep) {
         this.directory = directory;
@@ -65,28 +65,28 @@ public final class Stage implements AutoCloseable {
     }
 
     /** Starts a server with the given {@code fencegate} arguments, and waits until it is ready. */
-    public Role startRole(final String name, final String... args) {
-        return awaitRole(launchRole(name, args));
+    public Role startServer(final String name, final String... args) {
+        return awaitServer(launchServer(name, args));
     }
 
     /** Starts a server with the given {@code fencegate} arguments, without waiting until it is ready. */
-    public ChildProcess launchRole(final String name, final String... args) {
-        final List<String> main = new ArrayList<>(List.of(COMMAND_LINE));
+    public ChildProcess launchServer(final String name, final String... args) {
+        final List<String> main = new ArrayList<>(List.of(MAIN_CLASS));
         main.addAll(List.of(args));
         main.addAll(List.of("--attached", "--dir", directory.toString()));
-        return start(name, ChildProcess.flags(), main, roles);
+        return start(name, ChildProcess.flags(), main, servers);
     }
 
-    /** Waits until a server from {@link #launchRole} is ready. */
-    public Role awaitRole(final ChildProcess process) {
+    /** Waits until a server from {@link #launchServer} is ready. */
+    public Role awaitServer(final ChildProcess process) {
         return new Role(process, process.await(READY_TIMEOUT_MS));
     }
 
     /** Starts a worker with the given main class and arguments, and waits until it is ready. */
-    public Actor startActor(final String name, final Class<?> main, final String... args) {
+    public Actor startWorker(final String name, final Class<?> main, final String... args) {
         final List<String> command = new ArrayList<>(List.of(main.getName()));
         command.addAll(List.of(args));
-        final ChildProcess process = start(name, ChildProcess.flags(), command, actors);
+        final ChildProcess process = start(name, ChildProcess.flags(), command, workers);
         return new Actor(process, Facts.parse(process.await(READY_TIMEOUT_MS)));
     }
 
@@ -95,13 +95,13 @@ public final class Stage implements AutoCloseable {
      *
      * @param main the main class and its arguments
      */
-    public ChildProcess launchActor(final String name, final List<String> flags, final List<String> main) {
-        return start(name, flags, main, actors);
+    public ChildProcess launchWorker(final String name, final List<String> flags, final List<String> main) {
+        return start(name, flags, main, workers);
     }
 
     /** Registers a directory to remove after all processes have exited, such as one that a killed process leaves. */
-    public void removeAtEnd(final Path folder) {
-        leftovers.add(folder);
+    public void removeAtEnd(final Path path) {
+        leftovers.add(path);
     }
 
     /** Stops every process, and removes the directory unless it is to be kept. */
@@ -113,12 +113,12 @@ public final class Stage implements AutoCloseable {
             // The shutdown hook cleans up.
             return;
         }
-        clear();
+        cleanUp();
     }
 
     private ChildProcess start(
             final String name, final List<String> flags, final List<String> main, final List<ChildProcess> group) {
-        if (cleared) {
+        if (isClosed) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE, "cannot start a process during shutdown: dir=" + directory);
         }
@@ -128,11 +128,11 @@ public final class Stage implements AutoCloseable {
     }
 
     /** Kills the workers, which may be paused and have nothing to save, then closes the servers in reverse order. */
-    private void clear() {
-        cleared = true;
-        actors.forEach(ChildProcess::kill);
-        for (int i = roles.size() - 1; i >= 0; i--) {
-            roles.get(i).close();
+    private void cleanUp() {
+        isClosed = true;
+        workers.forEach(ChildProcess::kill);
+        for (int i = servers.size() - 1; i >= 0; i--) {
+            servers.get(i).close();
         }
         leftovers.forEach(Stage::remove);
         if (!keep) {
@@ -148,9 +148,9 @@ public final class Stage implements AutoCloseable {
             for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
-        } catch (final IOException stays) {
+        } catch (final IOException failure) {
             throw new CommandException(
-                    ExitCode.USAGE, "cannot remove the directory: dir=" + directory + " reason=" + stays.getMessage());
+                    ExitCode.USAGE, "cannot remove the directory: dir=" + directory + " reason=" + failure.getMessage());
         }
     }
 }

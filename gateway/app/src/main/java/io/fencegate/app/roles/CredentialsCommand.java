@@ -50,7 +50,7 @@ public final class CredentialsCommand implements Callable<Integer> {
     private static final int ITERATIONS_OF_GIVEN = 65_536;
 
     /** A random secret cannot be guessed at any speed. */
-    private static final int ITERATIONS_OF_MADE = LoginVerifier.ITERATIONS_MIN;
+    private static final int ITERATIONS_OF_GENERATED = LoginVerifier.ITERATIONS_MIN;
 
     private static final int SECRET_BYTES = 24;
 
@@ -112,55 +112,55 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private void list() {
-        final CredentialBook book = Admissions.read(file);
-        for (final String known : book.names()) {
-            final String beginning = book.prefix(new Principal(known)).text();
+        final CredentialBook table = Admissions.read(file);
+        for (final String known : table.names()) {
+            final String prefixText = table.prefix(new Principal(known)).text();
             final JsonObject json = new JsonObject().put("name", known);
-            if (!beginning.isEmpty()) {
-                json.put("prefix", beginning);
+            if (!prefixText.isEmpty()) {
+                json.put("prefix", prefixText);
             }
-            final String text = beginning.isEmpty() ? known : known + " prefix=" + NameText.printable(beginning);
+            final String text = prefixText.isEmpty() ? known : known + " prefix=" + NameText.printable(prefixText);
             terminal.print(output.json() ? json.toString() : text);
         }
     }
 
     private void add(final Principal principal) {
-        final CredentialBook book = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
-        if (book.names().size() >= CredentialBook.PRINCIPALS_MAX && !book.knows(principal)) {
+        final CredentialBook table = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
+        if (table.names().size() >= CredentialBook.PRINCIPALS_MAX && !table.knows(principal)) {
             throw new CommandException(
                     ExitCode.USAGE,
                     "the file already has the maximum number of principals: max=" + CredentialBook.PRINCIPALS_MAX
                             + "; remove one first");
         }
         final SecureRandom random = new SecureRandom();
-        final String secret = stdin ? read() : HexFormat.of().formatHex(drawn(random, SECRET_BYTES));
-        checked(principal, secret);
+        final String secret = stdin ? read() : HexFormat.of().formatHex(randomBytes(random, SECRET_BYTES));
+        validateSecret(principal, secret);
         final LoginVerifier verifier = LoginVerifier.of(
                 secret.getBytes(StandardCharsets.UTF_8),
-                drawn(random, LoginVerifier.SALT_LENGTH),
-                stdin ? ITERATIONS_OF_GIVEN : ITERATIONS_OF_MADE);
-        final CredentialBook changed = limited(book.with(principal, verifier), principal);
+                randomBytes(random, LoginVerifier.SALT_LENGTH),
+                stdin ? ITERATIONS_OF_GIVEN : ITERATIONS_OF_GENERATED);
+        final CredentialBook changed = limited(table.with(principal, verifier), principal);
         if (client != null) {
             OwnerFile.create(client, principal.name() + ":" + secret + "\n");
         }
         OwnerFile.replace(file, changed.format(Files.exists(file) ? OwnerFile.read(file) : ""));
-        tell(principal, changed.prefix(principal).text(), secret);
+        printAdded(principal, changed.prefix(principal).text(), secret);
     }
 
-    private CredentialBook limited(final CredentialBook book, final Principal principal) {
+    private CredentialBook limited(final CredentialBook table, final Principal principal) {
         try {
-            return prefix == null ? book : book.limited(principal, new NamePrefix(prefix));
+            return prefix == null ? table : table.limited(principal, new NamePrefix(prefix));
         } catch (final IllegalArgumentException noPrefix) {
             throw new CommandException(ExitCode.USAGE, noPrefix.getMessage());
         }
     }
 
-    private void tell(final Principal principal, final String beginning, final String secret) {
+    private void printAdded(final Principal principal, final String prefixText, final String secret) {
         final JsonObject json = new JsonObject().put("added", principal.name()).put("file", file.toString());
         String text = "added=" + principal.name() + " file=" + file;
-        if (!beginning.isEmpty()) {
-            json.put("prefix", beginning);
-            text += " prefix=" + NameText.printable(beginning);
+        if (!prefixText.isEmpty()) {
+            json.put("prefix", prefixText);
+            text += " prefix=" + NameText.printable(prefixText);
         }
         if (client != null) {
             json.put("client", client.toString());
@@ -173,11 +173,11 @@ public final class CredentialsCommand implements Callable<Integer> {
     }
 
     private void remove(final Principal principal) {
-        final CredentialBook book = Admissions.read(file);
-        if (!book.knows(principal)) {
+        final CredentialBook table = Admissions.read(file);
+        if (!table.knows(principal)) {
             throw new CommandException(ExitCode.USAGE, "no such principal: name=" + principal.name());
         }
-        final CredentialBook rest = book.without(principal);
+        final CredentialBook rest = table.without(principal);
         if (rest.isEmpty()) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -205,7 +205,7 @@ public final class CredentialsCommand implements Callable<Integer> {
         }
     }
 
-    private static void checked(final Principal principal, final String secret) {
+    private static void validateSecret(final Principal principal, final String secret) {
         if (secret.chars().anyMatch(Character::isISOControl)) {
             throw new CommandException(ExitCode.USAGE, "a secret must be one line without control characters");
         }
@@ -216,7 +216,7 @@ public final class CredentialsCommand implements Callable<Integer> {
         }
     }
 
-    private static byte[] drawn(final SecureRandom random, final int length) {
+    private static byte[] randomBytes(final SecureRandom random, final int length) {
         final byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return bytes;

@@ -66,13 +66,13 @@ public final class DoctorCommand implements Callable<Integer> {
                         .put("health", finding.health().name())
                         .put("found", finding.found())
                         .put("why", finding.why())
-                        .put("mend", finding.mend())
+                        .put("mend", finding.fix())
                         .toString());
             } else {
                 terminal.print(String.format("%-4s  %-16s  %s", finding.health(), finding.check(), finding.found()));
                 if (finding.health() != Health.OK) {
                     terminal.print("      why:  " + finding.why());
-                    terminal.print("      fix:  " + finding.mend());
+                    terminal.print("      fix:  " + finding.fix());
                 }
             }
         }

@@ -38,11 +38,11 @@ public final class DriverCommand extends RoleCommand {
     }
 
     @Override
-    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly components) {
         final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
         final String aeronDirectory =
-                Drivers.launch(configuration, directory, assembly).aeronDirectoryName();
-        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::say);
+                Drivers.launch(configuration, directory, components).aeronDirectoryName();
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
         return new Endpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
     }
 }

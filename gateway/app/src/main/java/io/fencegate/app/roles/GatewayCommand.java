@@ -63,11 +63,11 @@ public final class GatewayCommand extends RoleCommand {
     }
 
     @Override
-    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly components) {
         PartitionDirectories.requireOneGateway(directory);
         if (node != null) {
             final String channel = GatewayMembers.one(configuration, directory, terminal(), node)
-                    .launch(SealKeyFile.configured(configuration), floor.floor(configuration), assembly);
+                    .launch(SealKeyFile.configured(configuration), floor.floor(configuration), components);
             return new Endpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
         }
         if (Settings.isReplicated(configuration)) {
@@ -81,7 +81,7 @@ public final class GatewayCommand extends RoleCommand {
         final String aeronDirectory =
                 Drivers.directory(configuration, directory).toString();
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
-        Gateways.announce(
+        Gateways.report(
                 Gateways.launch(
                         configuration,
                         directory,
@@ -89,12 +89,12 @@ public final class GatewayCommand extends RoleCommand {
                         keys,
                         floor.floor(configuration),
                         terminal(),
-                        assembly),
+                        components),
                 configuration,
                 keys.isPresent(),
                 terminal());
-        DriverFiles.watchShared(Path.of(aeronDirectory), assembly);
-        pinning.map(Pinning::apply).ifPresent(terminal()::say);
+        DriverFiles.watchShared(Path.of(aeronDirectory), components);
+        pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
         return new Endpoints()
                 .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
                 .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);

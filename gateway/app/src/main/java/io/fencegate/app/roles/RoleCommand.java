@@ -76,12 +76,12 @@ public abstract class RoleCommand implements Callable<Integer> {
     }
 
     private void run(final Configuration configuration) {
-        try (Lifetime lifetime = Lifetime.begin();
-                Assembly assembly = new Assembly(lifetime::isOver)) {
+        try (Lifetime shutdown = Lifetime.install();
+                Assembly components = new Assembly(shutdown::isRequested)) {
             if (attached) {
-                lifetime.endWith(terminal.in());
+                shutdown.requestAtEndOf(terminal.in());
             }
-            serve(lifetime, configuration, assembly);
+            serve(shutdown, configuration, components);
         }
         ServerLog.writeLater(Level.INFO, role + " has stopped");
     }
@@ -92,7 +92,7 @@ public abstract class RoleCommand implements Callable<Integer> {
      * @param directory the data directory
      * @return the client settings that reach the server
      */
-    protected abstract Endpoints launch(Configuration configuration, Path directory, Assembly assembly);
+    protected abstract Endpoints launch(Configuration configuration, Path directory, Assembly components);
 
     /** Returns the command's own flags, by setting name. */
     protected abstract Map<String, String> flags();
@@ -101,29 +101,29 @@ public abstract class RoleCommand implements Callable<Integer> {
         return terminal;
     }
 
-    private void serve(final Lifetime lifetime, final Configuration configuration, final Assembly assembly) {
+    private void serve(final Lifetime shutdown, final Configuration configuration, final Assembly components) {
         try {
-            ready(launched(configuration, assembly));
-            while (!lifetime.await(CHECK_INTERVAL_MS)) {
-                assembly.checkParts();
+            printReady(launchWithProgress(configuration, components));
+            while (!shutdown.await(CHECK_INTERVAL_MS)) {
+                components.runChecks();
             }
             ServerLog.writeLater(Level.INFO, role + " is stopping");
         } catch (final Assembly.EndedException ended) {
-            terminal.say(role + " was stopped during start-up");
+            terminal.printNotice(role + " was stopped during start-up");
         }
     }
 
-    private Endpoints launched(final Configuration configuration, final Assembly assembly) {
+    private Endpoints launchWithProgress(final Configuration configuration, final Assembly components) {
         StateDirectory.requireNoBackup(options.directory(terminal));
-        final Progress progress = Progress.begin(terminal, role + " is still starting");
+        final Progress progress = Progress.start(terminal, role + " is still starting");
         try {
-            return launch(configuration, options.directory(terminal), assembly);
+            return launch(configuration, options.directory(terminal), components);
         } finally {
             progress.close();
         }
     }
 
-    private void ready(final Endpoints endpoints) {
+    private void printReady(final Endpoints endpoints) {
         final JsonObject json = new JsonObject().put("role", role).put("state", "READY");
         final StringBuilder text = new StringBuilder("READY role=").append(role);
         endpoints.values().forEach((name, value) -> {

@@ -52,7 +52,7 @@ public final class SequencerCommand extends RoleCommand {
     }
 
     @Override
-    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly components) {
         final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
         final Path own = StateDirectory.sequencer(directory);
         final SealKey.Source keys = SealKeyFile.configured(configuration)
@@ -60,10 +60,10 @@ public final class SequencerCommand extends RoleCommand {
                 .orElseGet(SealKey.Source::of);
         final Admission admission = Admissions.ofSequencer(configuration, terminal());
         final String endpoints = node == null
-                ? Sequencers.launch(configuration, own, keys, admission, assembly)
-                : Sequencers.launchNode(configuration, node, own, keys, admission, assembly);
-        Admissions.announce(admission, terminal());
-        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::say);
+                ? Sequencers.launch(configuration, own, keys, admission, components)
+                : Sequencers.launchNode(configuration, node, own, keys, admission, components);
+        Admissions.report(admission, terminal());
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
         return new Endpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);
     }
 }

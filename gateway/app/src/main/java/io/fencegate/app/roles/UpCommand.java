@@ -79,18 +79,18 @@ public final class UpCommand extends RoleCommand {
     }
 
     @Override
-    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly assembly) {
+    protected Endpoints launch(final Configuration configuration, final Path directory, final Assembly components) {
         final Optional<Pinning> pinning = Pinning.of(configuration);
         // 1. Lock and validate the data directory, and find or create the seal key.
-        assembly.add(StateDirectory.claim(directory, "up"));
+        components.add(StateDirectory.lock(directory, "up"));
         final LocalGateways gateways =
-                new LocalGateways(configuration, directory, floor.floor(configuration), terminal(), assembly);
+                new LocalGateways(configuration, directory, floor.floor(configuration), terminal(), components);
         final boolean isExternal = configuration.get(Settings.TOKENS_ISSUER).isExternal();
         final Optional<SealKeyFile> keys = isExternal ? Optional.empty() : Optional.of(keys(configuration, directory));
 
         // 2. Start the media driver of the gateway and its clients.
         final String aeronDirectory =
-                Drivers.launch(configuration, directory, assembly).aeronDirectoryName();
+                Drivers.launch(configuration, directory, components).aeronDirectoryName();
         final Endpoints endpoints = new Endpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
 
         // 3. Start the sequencer, unless tokens are external.
@@ -99,13 +99,13 @@ public final class UpCommand extends RoleCommand {
             endpoints.with(
                     Settings.CLIENT_SEQUENCER_ENDPOINTS,
                     Sequencers.launch(
-                            configuration, StateDirectory.sequencer(directory), keys.get()::all, admission, assembly));
-            Admissions.announce(admission, terminal());
+                            configuration, StateDirectory.sequencer(directory), keys.get()::all, admission, components));
+            Admissions.report(admission, terminal());
         }
 
         // 4. Start the gateways.
         endpoints.with(Settings.CLIENT_GATEWAY_CHANNEL, gateways.launch(aeronDirectory, keys));
-        pinning.map(Pinning::apply).ifPresent(terminal()::say);
+        pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
 
         // 5. Publish the endpoints, so that other commands can connect.
         if (isExternal) {
@@ -114,9 +114,9 @@ public final class UpCommand extends RoleCommand {
         configuration
                 .get(Settings.MEMORY_DIRECTORY)
                 .ifPresent(memory -> endpoints.with(Settings.MEMORY_DIRECTORY, memory.toString()));
-        assembly.add(endpoints.write(directory));
+        components.add(endpoints.write(directory));
         terminal()
-                .say("up: dir=" + directory + "; in another terminal try: "
+                .printNotice("up: dir=" + directory + "; in another terminal try: "
                         + (isExternal ? "fencegate read orders" : "fencegate acquire orders"));
         return endpoints;
     }

@@ -45,7 +45,7 @@ final class HealthCheck {
     }
 
     /** Returns every expected server, given the result of {@link #read()}. */
-    synchronized List<RoleHealth> judge(final List<RoleStat> found) {
+    synchronized List<RoleHealth> evaluate(final List<RoleStat> found) {
         stored.get().forEach(this::expect);
         found.forEach(stat -> expect(RoleHealth.gone(stat.role(), stat.name())));
         final Map<String, RoleHealth> servers = new TreeMap<>(expected);

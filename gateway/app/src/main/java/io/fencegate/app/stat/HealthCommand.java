@@ -61,12 +61,12 @@ public final class HealthCommand implements Callable<Integer> {
             return ExitCode.DONE.code();
         }
         final HealthCheck check = HealthCheck.of(settings, directory, role);
-        final List<RoleHealth> servers = check.judge(check.read());
+        final List<RoleHealth> servers = check.evaluate(check.read());
         for (final RoleHealth server : servers) {
             terminal.print(output.json() ? server.json().toString() : server.title() + " " + server.state());
         }
         if (servers.isEmpty()) {
-            terminal.say("no matching server runs or has files here: dir=" + directory
+            terminal.printNotice("no matching server runs or has files here: dir=" + directory
                     + "; select a system with --dir or --config");
         }
         return (HealthCheck.passes(servers, isLiveEnough) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).code();

@@ -43,7 +43,7 @@ final class HealthHandler implements HttpHandler {
             throws IOException {
         final List<RoleHealth> servers;
         try {
-            servers = check.judge(check.read()).stream()
+            servers = check.evaluate(check.read()).stream()
                     .filter(server -> role == null || server.role().equals(role))
                     .toList();
         } catch (final CommandException unreadable) {

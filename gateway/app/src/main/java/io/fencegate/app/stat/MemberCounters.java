@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Reads the cluster counters of a replicated gateway's member, under the names that a sequencer node's have. */
 final class MemberCounters {
-    private static final List<String> RISING = List.of("elections", "snapshotsFailed", "strangersHeard", "errors");
+    private static final List<String> MONOTONIC = List.of("elections", "snapshotsFailed", "strangersHeard", "errors");
     private static final Map<Integer, String> NUMBERS = Map.of(
             AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID, "leadershipTerm",
             AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID, "elections",
@@ -17,8 +17,8 @@ final class MemberCounters {
             MaintenanceCounters.SNAPSHOT_POSITION_TYPE_ID, "positionSnapshot",
             MaintenanceCounters.SNAPSHOTS_FAILED_TYPE_ID, "snapshotsFailed",
             MaintenanceCounters.LOG_START_TYPE_ID, "positionLogStart",
-            MaintenanceCounters.MEMBERS_HEARD_TYPE_ID, "membersHeard",
-            MaintenanceCounters.STRANGERS_HEARD_TYPE_ID, "strangersHeard",
+            MaintenanceCounters.ACTIVE_MEMBERS_TYPE_ID, "membersHeard",
+            MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID, "strangersHeard",
             MaintenanceCounters.ERRORS_TYPE_ID, "errors");
 
     private MemberCounters() {}
@@ -34,6 +34,6 @@ final class MemberCounters {
                 member.put(NUMBERS.get(typeId), value);
             }
         });
-        RISING.forEach(member::rises);
+        MONOTONIC.forEach(member::markMonotonic);
     }
 }

@@ -44,8 +44,8 @@ final class MetricsServer implements AutoCloseable {
     static MetricsServer start(final InetSocketAddress address, final HealthCheck check) throws IOException {
         final PrometheusRegistry registry = new PrometheusRegistry();
         registry.register((MultiCollector) () -> {
-            final List<RoleStat> roles = check.read();
-            return snapshots(roles, check.judge(roles));
+            final List<RoleStat> stats = check.read();
+            return snapshots(stats, check.evaluate(stats));
         });
         return new MetricsServer(HTTPServer.builder()
                 .inetAddress(address.getAddress())
@@ -64,21 +64,21 @@ final class MetricsServer implements AutoCloseable {
         server.close();
     }
 
-    private static MetricSnapshots snapshots(final List<RoleStat> roles, final List<RoleHealth> servers) {
+    private static MetricSnapshots snapshots(final List<RoleStat> stats, final List<RoleHealth> servers) {
         final Map<String, List<InfoDataPointSnapshot>> infos = new TreeMap<>();
         final Map<String, List<CounterDataPointSnapshot>> counters = new TreeMap<>();
         final Map<String, List<GaugeDataPointSnapshot>> gauges = new TreeMap<>();
         final Map<String, String> help = new TreeMap<>();
-        for (final RoleStat role : roles) {
+        for (final RoleStat role : stats) {
             final Labels labels = role.name().isEmpty() ? Labels.EMPTY : Labels.of("name", role.name());
             final String prefix = PREFIX + role.role() + "_";
-            role.numbers((counter, member, value, isRising) -> {
+            role.numbers((counter, member, value, isMonotonic) -> {
                 final Labels point = member.isEmpty()
                         ? labels
                         : labels.merge(Labels.of(LABEL_BY_GROUP.getOrDefault(counter, "verdict"), member));
                 final String name = prefix + snakeCase(counter);
                 help.put(name, MetricHelp.of(role.role(), counter));
-                if (isRising) {
+                if (isMonotonic) {
                     points(counters, name).add(new CounterDataPointSnapshot(value, point, null, 0));
                 } else {
                     points(gauges, name).add(new GaugeDataPointSnapshot(value, point, null));

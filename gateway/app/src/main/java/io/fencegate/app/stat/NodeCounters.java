@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
  * <p>One thread.
  */
 final class NodeCounters implements CountersFile.Visitor {
-    private static final List<String> RISING = List.of(
+    private static final List<String> MONOTONIC = List.of(
             "elections",
             "clientTimeouts",
             "errors",
@@ -52,7 +52,7 @@ final class NodeCounters implements CountersFile.Visitor {
         final NodeCounters reader = new NodeCounters(node);
         counters.forEach(reader);
         node.put("keys", reader.keys);
-        RISING.forEach(node::rises);
+        MONOTONIC.forEach(node::markMonotonic);
         return node;
     }
 
@@ -93,8 +93,8 @@ final class NodeCounters implements CountersFile.Visitor {
             case SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID -> node.put("leaseEvents", value);
             case SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID -> node.put("egressFailures", value);
             case SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID -> node.put("watchesDropped", value);
-            case SequencerCountersDescriptor.FOUNDED_TYPE_ID -> node.put("founded", value);
-            case SequencerCountersDescriptor.FOUNDINGS_IGNORED_TYPE_ID -> node.put("foundingsIgnored", value);
+            case SequencerCountersDescriptor.BOOTSTRAPPED_TYPE_ID -> node.put("founded", value);
+            case SequencerCountersDescriptor.BOOTSTRAPS_IGNORED_TYPE_ID -> node.put("foundingsIgnored", value);
             case SequencerCountersDescriptor.SESSIONS_TYPE_ID -> node.put("sessions", value);
             case SequencerCountersDescriptor.SESSIONS_REFUSED_TYPE_ID -> node.put("sessionsRefused", value);
             case SequencerCountersDescriptor.LOGINS_REFUSED_TYPE_ID -> node.put("loginsRefused", value);
@@ -122,8 +122,8 @@ final class NodeCounters implements CountersFile.Visitor {
             case SequencerCountersDescriptor.SNAPSHOT_POSITION_TYPE_ID -> node.put("positionSnapshot", value);
             case SequencerCountersDescriptor.SNAPSHOTS_FAILED_TYPE_ID -> node.put("snapshotsFailed", value);
             case SequencerCountersDescriptor.LOG_START_TYPE_ID -> node.put("positionLogStart", value);
-            case SequencerCountersDescriptor.MEMBERS_HEARD_TYPE_ID -> node.put("membersHeard", value);
-            case SequencerCountersDescriptor.STRANGERS_HEARD_TYPE_ID -> node.put("strangersHeard", value);
+            case SequencerCountersDescriptor.ACTIVE_MEMBERS_TYPE_ID -> node.put("membersHeard", value);
+            case SequencerCountersDescriptor.FOREIGN_STATUSES_TYPE_ID -> node.put("strangersHeard", value);
             case SequencerCountersDescriptor.ERRORS_TYPE_ID -> node.put("errors", value);
             default -> throw new IllegalStateException("unknown sequencer counter: typeId=" + typeId);
         }

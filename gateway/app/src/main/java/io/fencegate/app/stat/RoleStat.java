@@ -23,15 +23,15 @@ final class RoleStat {
          *
          * @param counter its name, or that of its group
          * @param member its name within the group, or empty
-         * @param isRising whether it never decreases while the server runs
+         * @param isMonotonic whether it never decreases while the server runs
          */
-        void onNumber(String counter, String member, long value, boolean isRising);
+        void onNumber(String counter, String member, long value, boolean isMonotonic);
     }
 
     private final String role;
     private final String name;
     private final Map<String, Object> values = new LinkedHashMap<>();
-    private final Set<String> rising = new HashSet<>();
+    private final Set<String> monotonic = new HashSet<>();
 
     /**
      * Creates an empty snapshot.
@@ -73,8 +73,8 @@ final class RoleStat {
     }
 
     /** Marks a counter or group as one that never decreases while the server runs. */
-    void rises(final String counter) {
-        rising.add(counter);
+    void markMonotonic(final String counter) {
+        monotonic.add(counter);
     }
 
     /** Returns a value as text, or a dash if it is missing. */
@@ -125,9 +125,9 @@ final class RoleStat {
         values.forEach((counter, value) -> {
             if (value instanceof Map<?, ?> members) {
                 members.forEach((member, count) ->
-                        visitor.onNumber(counter, (String) member, (Long) count, rising.contains(counter)));
+                        visitor.onNumber(counter, (String) member, (Long) count, monotonic.contains(counter)));
             } else if (value instanceof Long number) {
-                visitor.onNumber(counter, "", number, rising.contains(counter));
+                visitor.onNumber(counter, "", number, monotonic.contains(counter));
             }
         });
     }
@@ -174,7 +174,7 @@ final class RoleStat {
     RoleStat inPartition(final int index) {
         final RoleStat copy = new RoleStat(role, "partition" + index + (name.isEmpty() ? "" : "/" + name));
         copy.values.putAll(values);
-        copy.rising.addAll(rising);
+        copy.monotonic.addAll(monotonic);
         return copy;
     }
 }

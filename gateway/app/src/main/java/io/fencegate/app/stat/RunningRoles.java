@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * <p>Not thread-safe.
  */
 final class RunningRoles {
-    private static final Set<SystemCounterDescriptor> DRIVER_LEVELS = EnumSet.of(
+    private static final Set<SystemCounterDescriptor> DRIVER_GAUGES = EnumSet.of(
             SystemCounterDescriptor.CONTROLLABLE_IDLE_STRATEGY,
             SystemCounterDescriptor.CONDUCTOR_MAX_CYCLE_TIME,
             SystemCounterDescriptor.SENDER_MAX_CYCLE_TIME,
@@ -57,16 +57,16 @@ final class RunningRoles {
         final Path driver = configuration
                 .get(Settings.CLIENT_AERON_DIRECTORY)
                 .orElseGet(() -> Drivers.directory(configuration, directory));
-        final RunningRoles roles = new RunningRoles(
+        final RunningRoles stats = new RunningRoles(
                 driver,
                 SharedMemory.of(configuration).nodes(StateDirectory.sequencer(directory)),
                 members(configuration, directory));
         for (int index = 0; index < PartitionDirectories.countOf(directory); index++) {
             final Path own = PartitionDirectories.of(directory, index);
-            roles.partitions.add(
+            stats.partitions.add(
                     new RunningRoles(Drivers.directory(configuration, own), List.of(), members(configuration, own)));
         }
-        return roles;
+        return stats;
     }
 
     private static List<Path> members(final Configuration configuration, final Path directory) {
@@ -81,24 +81,24 @@ final class RunningRoles {
      * @throws CommandException USAGE if a file cannot be read
      */
     List<RoleStat> read() {
-        final List<RoleStat> roles = new ArrayList<>();
-        readDriver(roles);
+        final List<RoleStat> stats = new ArrayList<>();
+        readDriver(stats);
         for (int id = 0; id < members.size(); id++) {
-            if (roles.isEmpty() || Files.isExecutable(members.get(id))) {
-                readMember(id, roles);
+            if (stats.isEmpty() || Files.isExecutable(members.get(id))) {
+                readMember(id, stats);
             }
         }
         for (int index = 0; index < partitions.size(); index++) {
             for (final RoleStat role : partitions.get(index).read()) {
-                roles.add(role.inPartition(index));
+                stats.add(role.inPartition(index));
             }
         }
         // A group that shares the gateway's driver has no access to the nodes.
-        roles.addAll(readEach(
-                roles.isEmpty()
+        stats.addAll(readEach(
+                stats.isEmpty()
                         ? nodes
                         : nodes.stream().filter(Files::isExecutable).toList()));
-        return roles;
+        return stats;
     }
 
     /**
@@ -111,20 +111,20 @@ final class RunningRoles {
     }
 
     private static List<RoleStat> readEach(final List<Path> directories) {
-        final List<RoleStat> roles = new ArrayList<>();
+        final List<RoleStat> stats = new ArrayList<>();
         for (final Path node : directories) {
             try (CountersFile counters = CountersFile.open(node)) {
                 if (counters != null) {
-                    roles.add(NodeCounters.read(node, counters));
+                    stats.add(NodeCounters.read(node, counters));
                 }
             } catch (final IOException unreadable) {
                 throw unreadable(node, unreadable);
             }
         }
-        return roles;
+        return stats;
     }
 
-    private void readMember(final int id, final List<RoleStat> roles) {
+    private void readMember(final int id, final List<RoleStat> stats) {
         final Path aeronDirectory = members.get(id);
         try (CountersFile counters = CountersFile.open(aeronDirectory)) {
             if (counters == null) {
@@ -137,14 +137,14 @@ final class RunningRoles {
             GatewayErrors.read(
                     aeronDirectory,
                     (count, first, last, error) -> member.add("errorLog", CountersFile.firstLine(error), count));
-            member.rises("errorLog");
-            roles.add(member);
+            member.markMonotonic("errorLog");
+            stats.add(member);
         } catch (final IOException unreadable) {
             throw unreadable(aeronDirectory, unreadable);
         }
     }
 
-    private void readDriver(final List<RoleStat> roles) {
+    private void readDriver(final List<RoleStat> stats) {
         try (CountersFile counters = CountersFile.open(driver)) {
             if (counters == null) {
                 return;
@@ -160,11 +160,11 @@ final class RunningRoles {
                 }
             });
             counters.forEachError((count, error) -> system.add("errorLog", error, count));
-            system.rises("errorLog");
+            system.markMonotonic("errorLog");
             GatewayErrors.read(
                     driver,
                     (count, first, last, error) -> gateway.add("errorLog", CountersFile.firstLine(error), count));
-            gateway.rises("errorLog");
+            gateway.markMonotonic("errorLog");
             // A killed gateway's counters stay until its driver times it out. An older gateway has no heartbeat.
             final long pid = gateway.number("pid", 0);
             if (pid != 0 && !Heartbeat.isAlive(pid, counters.counter(GatewayCounter.HEARTBEAT.typeId()))) {
@@ -174,9 +174,9 @@ final class RunningRoles {
                 gateway.put("state", RoleHealth.GONE);
             }
             if (!gateway.text("state").equals("-")) {
-                roles.add(gateway);
+                stats.add(gateway);
             }
-            roles.add(system);
+            stats.add(system);
         } catch (final IOException unreadable) {
             throw unreadable(driver, unreadable);
         }
@@ -210,10 +210,10 @@ final class RunningRoles {
             return;
         }
         if (counter.isRising()) {
-            gateway.rises(counter.title());
+            gateway.markMonotonic(counter.title());
         }
         if (counter == GatewayCounter.STATE) {
-            gateway.put(counter.title(), lineState(value));
+            gateway.put(counter.title(), stateName(value));
         } else if (counter.verdicts().isEmpty()) {
             gateway.put(counter.title(), value);
         } else {
@@ -230,12 +230,12 @@ final class RunningRoles {
         }
         final String title = camelCase(counter.name());
         driver.put(title, value);
-        if (!DRIVER_LEVELS.contains(counter)) {
-            driver.rises(title);
+        if (!DRIVER_GAUGES.contains(counter)) {
+            driver.markMonotonic(title);
         }
     }
 
-    private static String lineState(final long code) {
+    private static String stateName(final long code) {
         for (final LineState state : LineState.values()) {
             if (state.code() == code) {
                 return state.name();

@@ -94,14 +94,14 @@ public final class StatCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private ExitCode print(final List<RoleStat> roles) {
+    private ExitCode print(final List<RoleStat> stats) {
         final String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         if (options.json()) {
-            roles.forEach(found -> terminal.print(found.json().put("time", time).toString()));
+            stats.forEach(found -> terminal.print(found.json().put("time", time).toString()));
             return ExitCode.DONE;
         }
         terminal.print(terminal.screen().out(Paint.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));
-        for (final RoleStat found : roles) {
+        for (final RoleStat found : stats) {
             final String who = (found.role() + " " + found.name()).strip();
             found.lines(zeros).forEach((counter, value) -> terminal.print(String.format(ROW, who, counter, value)));
         }

@@ -62,13 +62,13 @@ final class StatOptions {
         final long intervalMs =
                 interval == null ? 0 : Durations.read("--watch", interval, 50).toMillis();
         if (interval == null) {
-            return printer.apply(living(reader, settings, directory)).code();
+            return printer.apply(readRunning(reader, settings, directory)).code();
         }
-        try (Lifetime lifetime = Lifetime.begin()) {
+        try (Lifetime shutdown = Lifetime.install()) {
             do {
-                printer.apply(living(reader, settings, directory));
-            } while (!lifetime.await(intervalMs));
-        } catch (final OutputClosedException unread) {
+                printer.apply(readRunning(reader, settings, directory));
+            } while (!shutdown.await(intervalMs));
+        } catch (final OutputClosedException closed) {
             return ExitCode.DONE.code();
         }
         return ExitCode.DONE.code();
@@ -88,10 +88,10 @@ final class StatOptions {
         }
         final Path directory = configuration.directory(terminal);
         final Configuration settings = settings(configuration, terminal, directory);
-        try (Lifetime lifetime = Lifetime.begin();
+        try (Lifetime shutdown = Lifetime.install();
                 MetricsServer server = MetricsServer.start(address, HealthCheck.of(settings, directory, role))) {
-            terminal.say("serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
-            lifetime.await();
+            terminal.printNotice("serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
+            shutdown.await();
         } catch (final IOException unusable) {
             throw new CommandException(
                     ExitCode.USAGE,
@@ -108,15 +108,15 @@ final class StatOptions {
                 terminal, Files.isRegularFile(endpoints) ? List.of(Source.file(endpoints)) : List.of(), Map.of());
     }
 
-    private static List<RoleStat> living(
+    private static List<RoleStat> readRunning(
             final Function<RunningRoles, List<RoleStat>> reader, final Configuration settings, final Path directory) {
-        final List<RoleStat> roles = reader.apply(RunningRoles.of(settings, directory));
-        if (roles.isEmpty()) {
+        final List<RoleStat> stats = reader.apply(RunningRoles.of(settings, directory));
+        if (stats.isEmpty()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
                     "no matching server is running on this host: dir=" + directory
                             + "; start one with: fencegate up, or select a running system with --dir or --config");
         }
-        return roles;
+        return stats;
     }
 }

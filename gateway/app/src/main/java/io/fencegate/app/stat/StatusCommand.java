@@ -53,9 +53,9 @@ public final class StatusCommand implements Callable<Integer> {
         final List<RoleStat> unready = nodes.stream()
                 .filter(node -> !node.text("readiness").equals(Readiness.READY.name()))
                 .toList();
-        unready.forEach(node -> terminal.say("not ready: node=" + node.name().replace("node", "") + " readiness="
+        unready.forEach(node -> terminal.printNotice("not ready: node=" + node.name().replace("node", "") + " readiness="
                 + node.text("readiness") + " state=" + node.text("state") + " election=" + node.text("election")
-                + " behind=" + behind(node) + " membersHeard=" + node.text("membersHeard")));
+                + " behind=" + lag(node) + " membersHeard=" + node.text("membersHeard")));
         return unready.isEmpty() ? ExitCode.DONE : ExitCode.NOT_REACHABLE;
     }
 
@@ -86,7 +86,7 @@ public final class StatusCommand implements Callable<Integer> {
                     node.text("leadershipTerm"),
                     node.text("positionCommitted"),
                     node.text("positionApplied"),
-                    behind(node),
+                    lag(node),
                     node.text("leases"),
                     node.text("waiters"),
                     node.text("clients"),
@@ -108,7 +108,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .forEach(terminal::print);
     }
 
-    private static String behind(final RoleStat node) {
+    private static String lag(final RoleStat node) {
         final long applied = node.number("positionApplied", -1);
         return applied < 0 ? "-" : Long.toString(Math.max(0, node.number("positionCommitted", 0) - applied));
     }

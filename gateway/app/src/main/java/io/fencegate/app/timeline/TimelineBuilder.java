@@ -55,7 +55,7 @@ final class TimelineBuilder implements RecordHandler {
         timeline.lastNs = Math.max(timeline.lastNs, record.timestampNs());
         switch (record.kind()) {
             case FENCE_RAISED -> onFence(record);
-            case FENCE_RECLAIMED -> end(pageOf(record), slotOf(record), record.timestampNs());
+            case FENCE_RECLAIMED -> endTenure(pageOf(record), slotOf(record), record.timestampNs());
             case WRITE_ACCEPTED -> onWrite(record);
             case REQUEST_REFUSED -> onRefusal(record);
             default -> {
@@ -68,22 +68,22 @@ final class TimelineBuilder implements RecordHandler {
     void finish() {
         for (final Page page : pages.values()) {
             for (int slot = 0; slot < PAGE_LENGTH; slot++) {
-                end(page, slot, timeline.lastNs);
+                endTenure(page, slot, timeline.lastNs);
             }
         }
     }
 
     private void onFence(final RecordView fence) {
         final Page page = pageOf(fence);
-        end(page, slotOf(fence), fence.timestampNs());
-        begin(page, fence, fence.token(), laneName(fence), fence.timestampNs());
+        endTenure(page, slotOf(fence), fence.timestampNs());
+        startTenure(page, fence, fence.token(), laneName(fence), fence.timestampNs());
     }
 
     private void onWrite(final RecordView write) {
         final Page page = pageOf(write);
         final int slot = slotOf(write);
         if (page.tokens[slot] != write.token()) {
-            beginEarlier(page, write, write.token());
+            startEarlierTenure(page, write, write.token());
         }
         timeline.writes.add(
                 page.lanes[slot],
@@ -102,7 +102,7 @@ final class TimelineBuilder implements RecordHandler {
                 && refusal.fenceToken() != 0
                 && pageOf(refusal).tokens[slotOf(refusal)] == 0
                 && !nameOf(earlier.of(refusal.handle(), refusal.fenceToken())).isEmpty()) {
-            beginEarlier(pageOf(refusal), refusal, refusal.fenceToken());
+            startEarlierTenure(pageOf(refusal), refusal, refusal.fenceToken());
         }
         timeline.refusals.add(
                 timeline.lanes.reservedNumberOf(laneName(refusal)),
@@ -114,12 +114,12 @@ final class TimelineBuilder implements RecordHandler {
     }
 
     /** Shows a tenure that began before the range from the range's start. */
-    private void beginEarlier(final Page page, final RecordView record, final long token) {
+    private void startEarlierTenure(final Page page, final RecordView record, final long token) {
         final String name = nameOf(earlier.of(record.handle(), token));
-        begin(page, record, token, name.isEmpty() ? "(unknown holder)" : name, timeline.firstNs);
+        startTenure(page, record, token, name.isEmpty() ? "(unknown holder)" : name, timeline.firstNs);
     }
 
-    private void begin(
+    private void startTenure(
             final Page page, final RecordView record, final long token, final String lane, final long startNs) {
         final int slot = slotOf(record);
         page.tokens[slot] = token;
@@ -128,7 +128,7 @@ final class TimelineBuilder implements RecordHandler {
         page.resources[slot] = (short) timeline.resources.numberOf(reader.resource(record));
     }
 
-    private void end(final Page page, final int slot, final long endNs) {
+    private void endTenure(final Page page, final int slot, final long endNs) {
         if (page.tokens[slot] != 0) {
             // The clock may have stepped back.
             timeline.tenures.add(

@@ -110,11 +110,11 @@ public final class TimelineCommand implements Callable<Integer> {
     }
 
     private void read(final Path journal, final Timeline timeline) {
-        final Progress progress = Progress.begin(terminal, "reading the journal: dir=" + journal);
+        final Progress progress = Progress.start(terminal, "reading the journal: dir=" + journal);
         try {
             times.positions(journal).ifPresent(positions -> read(journal, positions, timeline));
-        } catch (final JournalForeignException wrong) {
-            throw new CommandException(ExitCode.USAGE, wrong.getMessage());
+        } catch (final JournalForeignException invalid) {
+            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
         } catch (final UncheckedIOException failed) {
             throw new CommandException(ExitCode.USAGE, Failures.reason(failed));
         } catch (final JournalTrimmedException trimmed) {

@@ -20,9 +20,9 @@ class ProgressTest {
 
     @Test
     void aFileGetsOnePlainLine() {
-        final Progress progress = Progress.begin(terminal(Screen.NONE), "waiting for a leader", 0);
+        final Progress progress = Progress.start(terminal(Screen.NONE), "waiting for a leader", 0);
         await("leader\n");
-        progress.now("waiting for something else");
+        progress.update("waiting for something else");
         progress.close();
 
         assertEquals("fencegate: waiting for a leader\n", text());
@@ -31,9 +31,9 @@ class ProgressTest {
     @Test
     void aTerminalGetsALineThatChangesAndGoesAway() {
         final Progress progress =
-                Progress.begin(terminal(new Screen(true, true, true, true)), "waiting for a leader", 0);
+                Progress.start(terminal(new Screen(true, true, true, true)), "waiting for a leader", 0);
         await("waiting for a leader (0 s)");
-        progress.now("place 1 in the queue");
+        progress.update("place 1 in the queue");
         await("place 1 in the queue (");
         progress.close();
 
@@ -43,7 +43,7 @@ class ProgressTest {
 
     @Test
     void whatIsOverSoonIsNotTold() {
-        Progress.begin(terminal(Screen.NONE), "waiting for nothing").close();
+        Progress.start(terminal(Screen.NONE), "waiting for nothing").close();
 
         assertEquals("", text());
     }

@@ -11,7 +11,7 @@ final class AsideOutput {
     /** Returns once all messages queued so far are printed. */
     static void awaitPrinted() {
         final AtomicBoolean isPrinted = new AtomicBoolean();
-        Aside.say(() -> isPrinted.set(true));
+        Aside.submit(() -> isPrinted.set(true));
         Await.until("the queued messages", isPrinted::get);
     }
 }

@@ -55,7 +55,7 @@ class WakeUpTest {
     @BeforeAll
     static void startDriver() {
         stage = Stage.open(null, "fencegate-wake-");
-        aeron = stage.startRole("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        aeron = stage.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
     }
 
     @AfterAll

@@ -32,10 +32,10 @@ class PassedSignalsTest {
     @ParameterizedTest
     @CsvSource({"HUP, 129", "INT, 130", "TERM, 143"})
     void aSignalThatCameBeforeLetsNothingStart(final String name, final int exitCode) {
-        assertFalse(signals.isAny());
+        assertFalse(signals.hasSignal());
         signals.onSignal(name);
 
-        assertTrue(signals.isAny());
+        assertTrue(signals.hasSignal());
         assertNull(signals.start(() -> fail("started after a signal")));
         assertEquals(exitCode, signals.exitCode());
     }

@@ -28,14 +28,14 @@ class StageTest {
         try (Stage stage = Stage.open(null, "fencegate-stage-test-")) {
             folder = stage.directory();
             stage.removeAtEnd(leftover);
-            final Actor actor = stage.startActor("running", EchoProgram.class, "one two");
+            final Actor actor = stage.startWorker("running", EchoProgram.class, "one two");
             running = actor.process();
             assertEquals("one two", actor.ready().text("first"));
             assertEquals(
                     "a b=c",
-                    actor.demand(Facts.of("say").with("text", "a b=c"), "say").text("text"));
+                    actor.call(Facts.of("say").with("text", "a b=c"), "say").text("text"));
             assertNull(running.poll());
-            stopped = stage.startActor("stopped", EchoProgram.class, "x").process();
+            stopped = stage.startWorker("stopped", EchoProgram.class, "x").process();
             stopped.suspend();
             stopped.send(Facts.of("say").toString());
 
@@ -52,7 +52,7 @@ class StageTest {
         final Stage stage = Stage.open(directory.resolve("kept"), "unused");
         try (stage) {
             final ChildProcess process =
-                    stage.startActor("victim", EchoProgram.class, "x").process();
+                    stage.startWorker("victim", EchoProgram.class, "x").process();
             process.kill();
 
             final CommandException lost = assertThrows(CommandException.class, () -> process.await(10_000));
@@ -60,6 +60,6 @@ class StageTest {
         }
 
         assertTrue(Files.exists(directory.resolve("kept")));
-        assertThrows(CommandException.class, () -> stage.startActor("late", EchoProgram.class, "x"));
+        assertThrows(CommandException.class, () -> stage.startWorker("late", EchoProgram.class, "x"));
     }
 }

@@ -17,7 +17,7 @@ final class SettingsReference {
                 .toList();
         final StringBuilder table = new StringBuilder(Markdown.header("Setting", "Default", "Description"));
         for (final Setting<?> setting : settings) {
-            final String value = profile.getOrDefault(setting.name(), setting.fallback());
+            final String value = profile.getOrDefault(setting.name(), setting.defaultText());
             table.append(
                     Markdown.row(Markdown.code(setting.name()), Markdown.code(value), Markdown.text(setting.help())));
         }

@@ -26,7 +26,7 @@ class MetricsServerTest {
         gateway.put("state", "SERVING");
         gateway.put("journalPosition", 7L);
         gateway.put("answers", "STALE_TOKEN", 3);
-        gateway.rises("answers");
+        gateway.markMonotonic("answers");
         node.put("limits", "leases", 100);
         node.put("keys", List.of("0a", "0b"));
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -36,20 +36,20 @@ public class LeaseRefusedException extends FencegateException {
     }
 
     LeaseRefusedException(
-            final LeaseVerdict verdict, final String resource, final long currentToken, final String facts) {
-        this(verdict, resource, currentToken, facts, HolderIdentity.UNKNOWN);
+            final LeaseVerdict verdict, final String resource, final long currentToken, final String details) {
+        this(verdict, resource, currentToken, details, HolderIdentity.UNKNOWN);
     }
 
     LeaseRefusedException(
             final LeaseVerdict verdict,
             final String resource,
             final long currentToken,
-            final String facts,
+            final String details,
             final HolderIdentity identity) {
         super(
                 Explanation.of(verdict),
                 "verdict=" + verdict + " resource=" + resource
-                        + (currentToken == 0 ? "" : " currentToken=" + Token.describe(currentToken)) + facts
+                        + (currentToken == 0 ? "" : " currentToken=" + Token.describe(currentToken)) + details
                         + HolderText.pairs(identity, " "),
                 null);
         this.verdict = verdict;

@@ -17,12 +17,12 @@ public class LoginRefusedException extends FencegateException {
      *
      * @param refusal the reason
      * @param name the principal's name; empty if anonymous
-     * @param facts details as {@code name=value} pairs
+     * @param details details as {@code name=value} pairs
      */
-    public LoginRefusedException(final LoginRefusal refusal, final String name, final String facts) {
+    public LoginRefusedException(final LoginRefusal refusal, final String name, final String details) {
         super(
                 Explanation.of(refusal),
-                "refusal=" + refusal + (name.isEmpty() ? "" : " name=" + name) + " " + facts,
+                "refusal=" + refusal + (name.isEmpty() ? "" : " name=" + name) + " " + details,
                 null);
         this.refusal = refusal;
         this.name = name;

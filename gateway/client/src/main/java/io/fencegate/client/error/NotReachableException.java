@@ -11,29 +11,29 @@ public class NotReachableException extends FencegateException {
     /**
      * Creates the exception.
      *
-     * @param facts the message
+     * @param details the message
      * @param cause the last transport error, or null
      */
-    public NotReachableException(final String facts, final Throwable cause) {
-        super(withCause(facts, cause), cause);
+    public NotReachableException(final String details, final Throwable cause) {
+        super(withCause(details, cause), cause);
     }
 
-    NotReachableException(final Explanation explanation, final String facts, final Throwable cause) {
-        super(explanation, withCause(facts, cause), cause);
+    NotReachableException(final Explanation explanation, final String details, final Throwable cause) {
+        super(explanation, withCause(details, cause), cause);
     }
 
     /**
      * Creates an exception for an unavailable gateway.
      *
-     * @param facts details as {@code name=value} pairs
+     * @param details details as {@code name=value} pairs
      * @param cause the last transport error, or null
      * @return the exception
      */
-    public static NotReachableException ofGateway(final String facts, final Throwable cause) {
-        return new NotReachableException(Explanation.GATEWAY_UNAVAILABLE, facts, cause);
+    public static NotReachableException ofGateway(final String details, final Throwable cause) {
+        return new NotReachableException(Explanation.GATEWAY_UNAVAILABLE, details, cause);
     }
 
-    private static String withCause(final String facts, final Throwable cause) {
-        return cause == null ? facts : facts + " cause=" + cause.getMessage();
+    private static String withCause(final String details, final Throwable cause) {
+        return cause == null ? details : details + " cause=" + cause.getMessage();
     }
 }

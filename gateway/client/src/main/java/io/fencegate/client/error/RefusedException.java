@@ -22,10 +22,10 @@ public class RefusedException extends FencegateException {
      * @param verdict the reason for the refusal
      * @param resource the resource name; empty if the session was refused
      * @param token the request's token, or 0 if it had none
-     * @param facts details as {@code name=value} pairs
+     * @param details details as {@code name=value} pairs
      */
-    public RefusedException(final Verdict verdict, final String resource, final long token, final String facts) {
-        this(Explanation.of(verdict), verdict, resource, token, facts);
+    public RefusedException(final Verdict verdict, final String resource, final long token, final String details) {
+        this(Explanation.of(verdict), verdict, resource, token, details);
     }
 
     RefusedException(
@@ -33,11 +33,11 @@ public class RefusedException extends FencegateException {
             final Verdict verdict,
             final String resource,
             final long token,
-            final String facts) {
+            final String details) {
         super(
                 explanation,
                 "verdict=" + verdict + " resource=" + resource + (token == 0 ? "" : " token=" + Token.describe(token))
-                        + (facts.isEmpty() ? "" : " " + facts),
+                        + (details.isEmpty() ? "" : " " + details),
                 null);
         this.verdict = verdict;
         this.resource = resource;

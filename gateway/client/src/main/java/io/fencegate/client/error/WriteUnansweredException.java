@@ -56,7 +56,7 @@ public final class WriteUnansweredException extends NotReachableException {
      * @param token the fencing token
      * @param sequence the first sequence without a response
      * @param sequenceLast the last sequence without a response
-     * @param more appended to the details, such as the state of a replicated gateway's members
+     * @param extraDetails appended to the details, such as the state of a replicated gateway's members
      * @param cause the last transport error, or null
      */
     public WriteUnansweredException(
@@ -64,7 +64,7 @@ public final class WriteUnansweredException extends NotReachableException {
             final long token,
             final long sequence,
             final long sequenceLast,
-            final String more,
+            final String extraDetails,
             final Throwable cause) {
         this(
                 "Reopen the writer and check the last accepted sequence before retrying.",
@@ -72,7 +72,7 @@ public final class WriteUnansweredException extends NotReachableException {
                 token,
                 sequence,
                 sequenceLast,
-                more,
+                extraDetails,
                 cause);
     }
 
@@ -82,12 +82,12 @@ public final class WriteUnansweredException extends NotReachableException {
             final long token,
             final long sequence,
             final long sequenceLast,
-            final String more,
+            final String extraDetails,
             final Throwable cause) {
         super(
                 new Explanation("A write received no response and may have been accepted", advice),
                 "unanswered=write resource=" + resource + " token=" + Token.describe(token) + " sequence=" + sequence
-                        + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : "") + more,
+                        + (sequenceLast > sequence ? " sequenceLast=" + sequenceLast : "") + extraDetails,
                 cause);
         this.sequence = sequence;
         this.sequenceLast = sequenceLast;
@@ -99,18 +99,18 @@ public final class WriteUnansweredException extends NotReachableException {
      * @param resource the resource name
      * @param token the fencing token
      * @param sequence the write's sequence under its token, starting at 1
-     * @param more appended to the details, such as the state of a replicated gateway's members
+     * @param extraDetails appended to the details, such as the state of a replicated gateway's members
      * @return the exception
      */
     public static WriteUnansweredException ofHeldLock(
-            final String resource, final long token, final long sequence, final String more) {
+            final String resource, final long token, final long sequence, final String extraDetails) {
         return new WriteUnansweredException(
                 "Do not repeat it: it is retried while the lock is held, and read() waits for the outcome.",
                 resource,
                 token,
                 sequence,
                 sequence,
-                more,
+                extraDetails,
                 null);
     }
 

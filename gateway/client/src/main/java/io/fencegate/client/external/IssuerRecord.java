@@ -32,14 +32,14 @@ public record IssuerRecord(Issuer issuer, long offset) {
      *
      * @param kind of the service
      * @param stored the record's bytes
-     * @param place where it is stored, for the error message
+     * @param location where it is stored, for the error message
      * @return the record
      * @throws IOException if it is malformed
      */
-    public static IssuerRecord parse(final Issuer.Kind kind, final byte[] stored, final String place)
+    public static IssuerRecord parse(final Issuer.Kind kind, final byte[] stored, final String location)
             throws IOException {
         final Matcher text = TEXT.matcher(stored == null ? "" : new String(stored, StandardCharsets.UTF_8).strip());
-        final String problem = "The value of " + place + " must be NAME or NAME+OFFSET";
+        final String problem = "The value of " + location + " must be NAME or NAME+OFFSET";
         if (!text.matches()) {
             throw new IOException(problem);
         }

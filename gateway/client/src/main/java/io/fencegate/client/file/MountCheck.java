@@ -26,7 +26,7 @@ final class MountCheck {
     private final Path mounts;
     private final Path fstab;
     private final Path records;
-    private volatile boolean hasLooked;
+    private volatile boolean isChecked;
     private volatile boolean wasMountPoint;
 
     /**
@@ -62,7 +62,7 @@ final class MountCheck {
 
     /** Records the store if it is a mount point. A store below one needs no record: it disappears with its volume. */
     void remember(final Path store) throws IOException {
-        if (hasLooked) {
+        if (isChecked) {
             return;
         }
         final Path real = store.toRealPath();
@@ -70,7 +70,7 @@ final class MountCheck {
             wasMountPoint = true;
             writeRecord(real);
         }
-        hasLooked = true;
+        isChecked = true;
     }
 
     /** Throws if a volume is known to belong at or above the store, and is not mounted. */

@@ -91,8 +91,8 @@ public final class Login {
 
     /** Derives the client key for a challenge's salt and iterations. Slow, unless the key is cached. */
     synchronized byte[] clientKey(final LoginChallenge challenge) {
-        final String asked = challenge.iterations() + " " + HexFormat.of().formatHex(challenge.salt());
-        return keys.computeIfAbsent(asked, any -> Scram.clientKey(secret, challenge.salt(), challenge.iterations()));
+        final String cacheKey = challenge.iterations() + " " + HexFormat.of().formatHex(challenge.salt());
+        return keys.computeIfAbsent(cacheKey, any -> Scram.clientKey(secret, challenge.salt(), challenge.iterations()));
     }
 
     @Override

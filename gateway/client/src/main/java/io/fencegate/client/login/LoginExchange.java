@@ -16,13 +16,13 @@ import java.security.SecureRandom;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LoginExchange implements CredentialsSupplier {
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     private final Login login;
-    private final LoginPlace place;
+    private final LoginPlace serverKind;
     private final LoginHello hello;
     private LoginRefusal refusal;
-    private byte[] expectedSignature = NOTHING;
+    private byte[] expectedSignature = EMPTY;
     private boolean isSigned;
     private boolean isForged;
 
@@ -30,11 +30,11 @@ public final class LoginExchange implements CredentialsSupplier {
      * Creates an exchange.
      *
      * @param login the credentials
-     * @param place the kind of server
+     * @param serverKind the kind of server
      */
-    public LoginExchange(final Login login, final LoginPlace place) {
+    public LoginExchange(final Login login, final LoginPlace serverKind) {
         this.login = login;
-        this.place = place;
+        this.serverKind = serverKind;
         final byte[] nonce = new byte[LoginHello.NONCE_LENGTH];
         new SecureRandom().nextBytes(nonce);
         ServerSignature.request(nonce);
@@ -51,19 +51,19 @@ public final class LoginExchange implements CredentialsSupplier {
         isSigned = ServerSignature.isSignature(encodedChallenge);
         if (isSigned) {
             isForged |= !MessageDigest.isEqual(expectedSignature, encodedChallenge);
-            return NOTHING;
+            return EMPTY;
         }
         final LoginChallenge challenge = LoginChallenge.decode(encodedChallenge);
         if (challenge == null || challenge.refusal() != null) {
             refusal = challenge == null ? null : challenge.refusal();
-            return NOTHING; // Aeron then reports the sequencer's rejection.
+            return EMPTY; // Aeron then reports the sequencer's rejection.
         }
         if (!login.principal().isNamed()) {
             refusal = LoginRefusal.LOGIN_REQUIRED;
-            return NOTHING;
+            return EMPTY;
         }
         final byte[] clientKey = login.clientKey(challenge);
-        final byte[] transcript = challenge.transcript(place, hello);
+        final byte[] transcript = challenge.transcript(serverKind, hello);
         expectedSignature = ServerSignature.of(Scram.storedKey(clientKey), transcript);
         return Scram.proof(clientKey, transcript);
     }

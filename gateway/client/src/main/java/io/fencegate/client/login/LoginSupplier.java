@@ -10,29 +10,29 @@ import io.fencegate.core.login.LoginRefusal;
  * <p>Not thread-safe: use it on its client's thread.
  */
 public final class LoginSupplier {
-    private static final int HOPELESS_IN_ROW = 2;
+    private static final int CONSECUTIVE_REFUSALS_MAX = 2;
 
     private final Login login;
-    private final LoginPlace place;
+    private final LoginPlace serverKind;
     private LoginExchange exchange;
     private LoginRefusal refusal;
-    private int refusalsInRow;
-    private boolean isNews;
+    private int consecutiveRefusals;
+    private boolean hasNewRefusal;
 
     /**
      * Creates a supplier.
      *
      * @param login the credentials
-     * @param place the kind of server
+     * @param serverKind the kind of server
      */
-    public LoginSupplier(final Login login, final LoginPlace place) {
+    public LoginSupplier(final Login login, final LoginPlace serverKind) {
         this.login = login;
-        this.place = place;
+        this.serverKind = serverKind;
     }
 
     /** {@return a new exchange for the next connection} */
     public CredentialsSupplier next() {
-        exchange = new LoginExchange(login, place);
+        exchange = new LoginExchange(login, serverKind);
         return exchange;
     }
 
@@ -44,8 +44,8 @@ public final class LoginSupplier {
     /** Records a successful login. */
     public void onLetIn() {
         refusal = null;
-        refusalsInRow = 0;
-        isNews = false;
+        consecutiveRefusals = 0;
+        hasNewRefusal = false;
     }
 
     /**
@@ -54,13 +54,13 @@ public final class LoginSupplier {
      * @param reason the reason if it was determined locally, otherwise null
      */
     public void onRefused(final LoginRefusal reason) {
-        refusalsInRow++;
-        isNews = true;
+        consecutiveRefusals++;
+        hasNewRefusal = true;
         if (reason != null) {
             refusal = reason;
         } else {
-            final LoginRefusal told = exchange.refusal();
-            refusal = told == null ? LoginRefusal.WRONG_CREDENTIALS : told;
+            final LoginRefusal reported = exchange.refusal();
+            refusal = reported == null ? LoginRefusal.WRONG_CREDENTIALS : reported;
         }
     }
 
@@ -76,9 +76,9 @@ public final class LoginSupplier {
      * @return true at most once for each refusal
      */
     public boolean takeHopeless() {
-        final boolean isHopeless = isNews && refusalsInRow >= HOPELESS_IN_ROW && refusal != LoginRefusal.SESSION_LIMIT;
-        isNews = false;
-        return isHopeless;
+        final boolean isPermanent = hasNewRefusal && consecutiveRefusals >= CONSECUTIVE_REFUSALS_MAX && refusal != LoginRefusal.SESSION_LIMIT;
+        hasNewRefusal = false;
+        return isPermanent;
     }
 
     /** {@return the principal's name; empty if anonymous} */

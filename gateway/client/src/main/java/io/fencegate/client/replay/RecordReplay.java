@@ -52,14 +52,14 @@ public final class RecordReplay implements AutoCloseable {
             ClientThread thread,
             CallTimer timer) {}
 
-    private final ReplayAnswers answers = new Answers();
+    private final ReplayAnswers responseHandler = new Answers();
     private final PayloadCrc payloadCrc = new PayloadCrc();
     private final ReplayedRecord last = new ReplayedRecord();
-    private final Place place;
+    private final Place context;
     private final ReplayRange range;
     private final FollowerCursor cursor;
     private final Backoff backoff;
-    private final RetryTimer beginRetry;
+    private final RetryTimer startRetry;
     private final SilenceTimer silence = new SilenceTimer();
 
     /** Null for a single gateway. */
@@ -70,40 +70,40 @@ public final class RecordReplay implements AutoCloseable {
     /** The first retained position, while the replay resumes there because its own start was trimmed; otherwise 0. */
     private long retainedFrom;
 
-    private long positionAsked;
+    private long positionRequested;
     private long fragments;
     private ReplaySession session;
-    private GatewayIdentity known;
+    private GatewayIdentity knownIdentity;
     private ReplayedRecord received;
-    private Throwable failure;
-    private RuntimeException end;
+    private Throwable listenerFailure;
+    private RuntimeException fatalError;
     private String lossReason = "";
     private int connectionsServed;
     private boolean isBegun;
-    private boolean hasTold;
-    private boolean isFruitless;
+    private boolean hasDelivered;
+    private boolean isAbandonedWithoutRecord;
     private boolean isResuming;
     private boolean isLastTrimmed;
     private boolean isCatchingUp;
-    private long generationTold;
+    private long generationDelivered;
     private boolean isDone;
     private boolean isClosed;
 
     /**
      * Internal: use {@link io.fencegate.client.FencegateClient#replay} instead.
      *
-     * @param place the parts of the client
+     * @param context the parts of the client
      * @param range the records to replay
      */
-    public RecordReplay(final Place place, final ReplayRange range) {
-        this.place = place;
+    public RecordReplay(final Place context, final ReplayRange range) {
+        this.context = context;
         this.range = range;
         cursor = new FollowerCursor(range);
-        backoff = place.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
-        beginRetry = place.times().newRetryTimer();
-        finder = place.gateway().members().isEmpty()
+        backoff = context.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
+        startRetry = context.times().newRetryTimer();
+        finder = context.gateway().members().isEmpty()
                 ? null
-                : new LeaderFinder(place.driver(), place.gateway(), place.clientId(), "", place.times());
+                : new LeaderFinder(context.driver(), context.gateway(), context.clientId(), "", context.times());
     }
 
     /**
@@ -122,11 +122,11 @@ public final class RecordReplay implements AutoCloseable {
      * @throws IllegalStateException if the replay was closed before it completed
      */
     public int poll(final ReplayListener handler, final int limit) {
-        place.thread().enterAlone();
+        context.thread().enterAlone();
         try {
             return work(handler, limit);
         } finally {
-            place.thread().exit(true);
+            context.thread().exit(true);
         }
     }
 
@@ -139,16 +139,16 @@ public final class RecordReplay implements AutoCloseable {
      * @throws RefusedException if the gateway refuses the replay
      */
     public void readAll(final ReplayListener handler) {
-        place.thread().enterAlone();
+        context.thread().enterAlone();
         try {
-            final CallTimer timer = place.timer();
-            timer.begin(place.times().callTimeoutNs());
+            final CallTimer timer = context.timer();
+            timer.begin(context.times().callTimeoutNs());
             int served = connectionsServed;
             while (!isDone) {
                 final int workCount = work(handler, POLL_LIMIT);
                 if (served != connectionsServed) {
                     served = connectionsServed;
-                    timer.begin(place.times().callTimeoutNs());
+                    timer.begin(context.times().callTimeoutNs());
                 }
                 // No timeout once the replay has started: millions of other records may lie between two of this
                 // resource.
@@ -158,7 +158,7 @@ public final class RecordReplay implements AutoCloseable {
                 timer.idle(workCount);
             }
         } finally {
-            place.thread().exit(true);
+            context.thread().exit(true);
         }
     }
 
@@ -182,7 +182,7 @@ public final class RecordReplay implements AutoCloseable {
 
     /** {@return whether the gateway has accepted the request, has fixed its start, and is still connected} */
     public boolean isBegun() {
-        return isBegun && (positionAsked != ReplayModes.POSITION_LAST || !range.isFollowing() || hasStarted());
+        return isBegun && (positionRequested != ReplayModes.POSITION_LAST || !range.isFollowing() || hasStarted());
     }
 
     private boolean hasStarted() {
@@ -193,41 +193,41 @@ public final class RecordReplay implements AutoCloseable {
         if (isDone) {
             return 0;
         }
-        if (end != null) {
-            throw end;
+        if (fatalError != null) {
+            throw fatalError;
         }
         if (isClosed) {
             throw new IllegalStateException(
                     "The replay is closed: resource=" + range.resource() + ". Start a new one.");
         }
-        final long nowNs = place.timer().nowNs();
+        final long nowNs = context.timer().nowNs();
         if (session == null) {
             if (!backoff.mayTry(nowNs)) {
                 return 0;
             }
-            return finder == null ? connect(place.gateway(), nowNs) : findLeader(nowNs);
+            return finder == null ? connect(context.gateway(), nowNs) : findLeader(nowNs);
         }
 
         int workCount = 0;
-        while (workCount < limit && isGoingOn() && failure == null && session.poll() > 0) {
+        while (workCount < limit && isActive() && listenerFailure == null && session.poll() > 0) {
             deliver(handler);
             workCount++;
         }
-        if (isGoingOn() && !isBegun && beginRetry.isLate(nowNs)) {
-            session.lose("timedOut=replay");
+        if (isActive() && !isBegun && startRetry.isLate(nowNs)) {
+            session.markLost("timedOut=replay");
         }
-        if (!isGoingOn()) {
+        if (!isActive()) {
             lossReason = session.lossReason();
             drop(nowNs);
         } else if (finder != null) {
             watchOtherMembers(nowNs, workCount);
         }
-        if (end != null) {
-            throw end;
+        if (fatalError != null) {
+            throw fatalError;
         }
-        if (failure != null) {
-            final Throwable thrown = failure;
-            failure = null;
+        if (listenerFailure != null) {
+            final Throwable thrown = listenerFailure;
+            listenerFailure = null;
             LangUtil.rethrowUnchecked(thrown);
         }
         return workCount;
@@ -240,17 +240,17 @@ public final class RecordReplay implements AutoCloseable {
             return;
         }
         received = null;
-        place.thread().onQuiescent();
+        context.thread().onQuiescent();
         try {
             handler.onRecord(record);
         } catch (final Throwable thrown) {
-            failure = thrown;
+            listenerFailure = thrown;
         }
     }
 
     /** Nothing may be delivered after an unusable message, because a record would be missing. */
-    private boolean isGoingOn() {
-        return !isDone && end == null && !session.isLost();
+    private boolean isActive() {
+        return !isDone && fatalError == null && !session.isLost();
     }
 
     private int findLeader(final long nowNs) {
@@ -260,9 +260,9 @@ public final class RecordReplay implements AutoCloseable {
             return connect(finder.leader(), nowNs);
         }
         if (finder.refusal() != null) {
-            end = new RefusedException(finder.refusal(), range.resource(), 0, "");
+            fatalError = new RefusedException(finder.refusal(), range.resource(), 0, "");
             finder.close();
-            throw end;
+            throw fatalError;
         }
         return 0;
     }
@@ -286,16 +286,16 @@ public final class RecordReplay implements AutoCloseable {
 
     private int connect(final GatewayPlace gateway, final long nowNs) {
         try {
-            final Aeron aeron = place.driver().get();
+            final Aeron aeron = context.driver().get();
             if (aeron == null) {
                 return 0;
             }
             isResuming = last.position() > 0 && !isLastTrimmed && retainedFrom == 0;
-            final ReplayRange rest = rest();
-            positionAsked = rest.position();
-            session = new ReplaySession(aeron, gateway, place.clientId(), rest, followingMode, answers);
+            final ReplayRange remaining = remainingRange();
+            positionRequested = remaining.position();
+            session = new ReplaySession(aeron, gateway, context.clientId(), remaining, followingMode, responseHandler);
             silence.reset();
-            beginRetry.next(nowNs);
+            startRetry.next(nowNs);
         } catch (final AeronException unreachable) {
             lossReason = "unreachable=mediaDriver";
             backoff.onFailure(nowNs);
@@ -303,20 +303,20 @@ public final class RecordReplay implements AutoCloseable {
         return 1;
     }
 
-    private ReplayRange rest() {
+    private ReplayRange remainingRange() {
         if (retainedFrom > 0) {
             return range.withPosition(retainedFrom);
         }
         if (last.position() == 0) {
-            return restBeforeFirstRecord();
+            return remainingRangeBeforeFirstRecord();
         }
-        final ReplayRange rest = isLastTrimmed
+        final ReplayRange remaining = isLastTrimmed
                 ? range.fromWrite(last.token(), last.sequence() + 1)
                 : range.fromPosition(last.position());
-        return isCatchingUp ? rest.upToNow() : rest;
+        return isCatchingUp ? remaining.upToNow() : remaining;
     }
 
-    private ReplayRange restBeforeFirstRecord() {
+    private ReplayRange remainingRangeBeforeFirstRecord() {
         if (cursor.isSet() && (range.position() == 0 || range.startsAtLast())) {
             // Unlike position 0, this makes the gateway report what retention has removed meanwhile.
             return range.withPosition(1);
@@ -327,14 +327,14 @@ public final class RecordReplay implements AutoCloseable {
     private void drop(final long nowNs) {
         CloseHelper.close(session);
         session = null;
-        if (isBegun && !isFruitless) {
+        if (isBegun && !isAbandonedWithoutRecord) {
             connectionsServed++;
             backoff.onSuccess();
         }
-        if (isDone || end != null) {
+        if (isDone || fatalError != null) {
             CloseHelper.close(finder);
         }
-        if (retainedFrom == positionAsked) {
+        if (retainedFrom == positionRequested) {
             // That attempt has failed, and the next gateway may have another history.
             retainedFrom = 0;
         }
@@ -343,51 +343,51 @@ public final class RecordReplay implements AutoCloseable {
     }
 
     /** Abandons the connection. If it delivered no record, the backoff and the call timeout are not reset. */
-    private void giveUp(final String reason) {
-        isFruitless = !hasTold;
-        session.lose(reason);
+    private void abandon(final String reason) {
+        isAbandonedWithoutRecord = !hasDelivered;
+        session.markLost(reason);
     }
 
     /** Closes the replay and its connection. Must not be called from a listener. */
     @Override
     public void close() {
-        place.thread().enterAlone();
+        context.thread().enterAlone();
         try {
             isClosed = true;
             CloseHelper.closeAll(finder, session);
             session = null;
         } finally {
-            place.thread().exit(true);
+            context.thread().exit(true);
         }
     }
 
     /** Handles the gateway's responses on the client's thread. */
     private final class Answers implements ReplayAnswers {
         @Override
-        public void onBegun(final long journalId, final long generation) {
+        public void onStarted(final long journalId, final long generation) {
             final GatewayIdentity found = new GatewayIdentity(journalId, generation);
-            if (known != null && !known.mayBecome(found)) {
-                end = new GatewayWentBackException(known.journalId(), known.generation(), journalId, generation);
+            if (knownIdentity != null && !knownIdentity.mayBecome(found)) {
+                fatalError = new GatewayWentBackException(knownIdentity.journalId(), knownIdentity.generation(), journalId, generation);
                 return;
             }
-            known = found;
-            beginRetry.onAnswered();
-            if (isResuming && range.isFollowing() && !isCatchingUp && generation != generationTold) {
+            knownIdentity = found;
+            startRetry.onAnswered();
+            if (isResuming && range.isFollowing() && !isCatchingUp && generation != generationDelivered) {
                 // If the restart truncated the last delivered record, a following replay would not notice until the
                 // next write. So check with a bounded replay first.
                 isCatchingUp = true;
-                giveUp("restarted=gateway");
+                abandon("restarted=gateway");
                 return;
             }
             isBegun = true;
-            hasTold = false;
-            isFruitless = false;
+            hasDelivered = false;
+            isAbandonedWithoutRecord = false;
         }
 
         @Override
         public void onRecord(final ReplayedRecord record, final int crc) {
             if (retainedFrom > 0) {
-                end = refusal(Verdict.TRIMMED, retainedFrom);
+                fatalError = refusal(Verdict.TRIMMED, retainedFrom);
                 return;
             }
             if (last.position() == 0 && cursor.isBeforeStart(record)) {
@@ -395,39 +395,39 @@ public final class RecordReplay implements AutoCloseable {
             }
             if (isResuming) {
                 isResuming = false;
-                generationTold = known.generation();
+                generationDelivered = knownIdentity.generation();
                 if (!record.isSame(last)) {
-                    end = lost(record.token() == last.token() ? record.sequence() : 0);
+                    fatalError = lost(record.token() == last.token() ? record.sequence() : 0);
                 }
                 return;
             }
             record.isDeletion(PayloadCrc.isDeletion(crc, record.payload().capacity()));
             if (!record.isDeletion()
                     && payloadCrc.compute(record.payload(), 0, record.payload().capacity()) != crc) {
-                end = new RefusedException(
+                fatalError = new RefusedException(
                         Verdict.CORRUPT_PAYLOAD, range.resource(), 0, "detectedBy=client during=replay");
                 return;
             }
             last.identity(record.token(), record.sequence(), record.generation(), record.position());
-            hasTold = true;
+            hasDelivered = true;
             isLastTrimmed = false;
-            generationTold = known.generation();
+            generationDelivered = knownIdentity.generation();
             received = record;
         }
 
         @Override
         public void onProgress(final long position, final long positionEnd, final long generationTrimmed) {
             if (!isBegun) {
-                giveUp("unexpected=ReplayProgress");
+                abandon("unexpected=ReplayProgress");
             } else if (isResuming) {
                 if (position >= last.position() || positionEnd < last.position()) {
-                    end = lost(0);
+                    fatalError = lost(0);
                 }
             } else if (retainedFrom > 0 && !cursor.knows(generationTrimmed)) {
-                end = refusal(Verdict.TRIMMED, retainedFrom);
+                fatalError = refusal(Verdict.TRIMMED, retainedFrom);
             } else {
                 retainedFrom = 0;
-                cursor.advance(known.generation(), position, positionEnd);
+                cursor.advance(knownIdentity.generation(), position, positionEnd);
             }
         }
 
@@ -438,7 +438,7 @@ public final class RecordReplay implements AutoCloseable {
 
         /** Whether retention has removed only what this follower has read. */
         private boolean mayResumeAt(final long positionFirst) {
-            return positionFirst > Math.max(positionAsked, last.position()) && cursor.reaches(positionFirst);
+            return positionFirst > Math.max(positionRequested, last.position()) && cursor.reaches(positionFirst);
         }
 
         private AcknowledgedWritesLostException lost(final long sequenceFound) {
@@ -447,42 +447,42 @@ public final class RecordReplay implements AutoCloseable {
 
         @Override
         public void onEnded(final Verdict verdict, final long positionFirst) {
-            final boolean isPassing = verdict == Verdict.SESSION_LIMIT || verdict == Verdict.OVERLOADED;
-            final boolean isNothing = verdict == Verdict.NO_RECORD || verdict == Verdict.UNKNOWN_RESOURCE;
-            if (isResuming && (verdict == Verdict.FOUND || isNothing)) {
-                end = lost(0);
+            final boolean isTransient = verdict == Verdict.SESSION_LIMIT || verdict == Verdict.OVERLOADED;
+            final boolean isEmpty = verdict == Verdict.NO_RECORD || verdict == Verdict.UNKNOWN_RESOURCE;
+            if (isResuming && (verdict == Verdict.FOUND || isEmpty)) {
+                fatalError = lost(0);
             } else if (verdict == Verdict.FOUND && isCatchingUp) {
                 isCatchingUp = false;
-                session.lose("ended=catchingUp");
+                session.markLost("ended=catchingUp");
             } else if (verdict == Verdict.FOUND) {
                 isDone = true;
             } else if (verdict == Verdict.MALFORMED && range.isFollowing() && followingMode != ReplayModes.FOLLOWING) {
                 // A gateway of an earlier release sends no progress reports.
                 followingMode = ReplayModes.FOLLOWING;
-                session.lose("refused=replay verdict=" + verdict);
+                session.markLost("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.TRIMMED
                     && followingMode != ReplayModes.FOLLOWING
                     && mayResumeAt(positionFirst)) {
                 retainedFrom = positionFirst;
                 isCatchingUp = false;
-                session.lose("refused=replay verdict=" + verdict);
-            } else if (verdict == Verdict.TRIMMED && isResuming && known.generation() == generationTold) {
+                session.markLost("refused=replay verdict=" + verdict);
+            } else if (verdict == Verdict.TRIMMED && isResuming && knownIdentity.generation() == generationDelivered) {
                 // Retention may have removed only the last delivered record, so ask for the next one. That is unsafe
                 // after a gateway restart, which may have truncated the journal.
                 isLastTrimmed = true;
-                giveUp("refused=replay verdict=" + verdict);
+                abandon("refused=replay verdict=" + verdict);
             } else if (verdict == Verdict.RECOVERING && finder != null) {
-                session.lose("refused=replay verdict=" + verdict);
-            } else if (isPassing && (last.position() > 0 || connectionsServed > 0)) {
-                giveUp("refused=replay verdict=" + verdict);
+                session.markLost("refused=replay verdict=" + verdict);
+            } else if (isTransient && (last.position() > 0 || connectionsServed > 0)) {
+                abandon("refused=replay verdict=" + verdict);
             } else {
-                end = refusal(verdict, positionFirst);
+                fatalError = refusal(verdict, positionFirst);
             }
         }
 
         @Override
-        public void onUnreadable(final String facts) {
-            giveUp("unreadable=answer " + facts);
+        public void onUnreadable(final String details) {
+            abandon("unreadable=answer " + details);
         }
     }
 }

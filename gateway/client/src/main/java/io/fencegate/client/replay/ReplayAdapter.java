@@ -26,19 +26,19 @@ final class ReplayAdapter implements FragmentHandler {
     private final ReplayEndedDecoder ended = new ReplayEndedDecoder();
     private final ReplayedRecord record = new ReplayedRecord();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
-    private final ReplayAnswers answers;
+    private final ReplayAnswers responseHandler;
     private final Consumer<Verdict> refusals;
 
     /** Passes replay messages to the handler, and the verdict of a {@code RequestRefused} to {@code refusals}. */
-    ReplayAdapter(final ReplayAnswers answers, final Consumer<Verdict> refusals) {
-        this.answers = answers;
+    ReplayAdapter(final ReplayAnswers responseHandler, final Consumer<Verdict> refusals) {
+        this.responseHandler = responseHandler;
         this.refusals = refusals;
     }
 
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header ignored) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
-            answers.onUnreadable("length=" + length);
+            responseHandler.onUnreadable("length=" + length);
             return;
         }
         header.wrap(buffer, offset);
@@ -47,7 +47,7 @@ final class ReplayAdapter implements FragmentHandler {
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
                 || header.blockLength() > bodyLength
                 || !dispatch(buffer, body, bodyLength)) {
-            answers.onUnreadable("schemaId=" + header.schemaId() + " templateId=" + header.templateId() + " version="
+            responseHandler.onUnreadable("schemaId=" + header.schemaId() + " templateId=" + header.templateId() + " version="
                     + header.version() + " length=" + length);
         }
     }
@@ -81,7 +81,7 @@ final class ReplayAdapter implements FragmentHandler {
         }
         record.identity(replayed.token(), replayed.sequence(), replayed.generation(), replayed.position());
         record.content(replayed.timestampNs(), buffer, body + payload, payloadLength);
-        answers.onRecord(record, (int) replayed.payloadCrc());
+        responseHandler.onRecord(record, (int) replayed.payloadCrc());
         return true;
     }
 
@@ -90,7 +90,7 @@ final class ReplayAdapter implements FragmentHandler {
             return false;
         }
         begun.wrap(buffer, body, header.blockLength(), header.version());
-        answers.onBegun(begun.journalId(), begun.generation());
+        responseHandler.onStarted(begun.journalId(), begun.generation());
         return true;
     }
 
@@ -99,7 +99,7 @@ final class ReplayAdapter implements FragmentHandler {
             return false;
         }
         progress.wrap(buffer, body, header.blockLength(), header.version());
-        answers.onProgress(progress.position(), progress.positionEnd(), progress.generationTrimmed());
+        responseHandler.onProgress(progress.position(), progress.positionEnd(), progress.generationTrimmed());
         return true;
     }
 
@@ -112,7 +112,7 @@ final class ReplayAdapter implements FragmentHandler {
         if (verdict == null || verdict.isSuccess() && verdict != Verdict.FOUND) {
             return false;
         }
-        answers.onEnded(verdict, ended.positionFirst());
+        responseHandler.onEnded(verdict, ended.positionFirst());
         return true;
     }
 

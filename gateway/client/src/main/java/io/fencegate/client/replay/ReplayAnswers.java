@@ -5,7 +5,7 @@ import io.fencegate.core.grant.Verdict;
 /** Receives the decoded messages of a replay on the client's thread. */
 interface ReplayAnswers {
     /** The gateway has accepted the request. */
-    void onBegun(long journalId, long generation);
+    void onStarted(long journalId, long generation);
 
     /** The next record, as a reused view that includes the payload. */
     void onRecord(ReplayedRecord record, int payloadCrc);
@@ -17,5 +17,5 @@ interface ReplayAnswers {
     void onEnded(Verdict verdict, long positionFirst);
 
     /** A message could not be decoded. */
-    void onUnreadable(String facts);
+    void onUnreadable(String details);
 }

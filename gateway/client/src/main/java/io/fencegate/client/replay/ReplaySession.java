@@ -19,10 +19,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ReplaySession implements AutoCloseable {
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
-    private final ReplayAnswers answers;
+    private final ReplayAnswers responseHandler;
     private final GatewayConnection connection;
     private final int requestLength;
-    private boolean isAsked;
+    private boolean isRequestSent;
     private String lossReason = "";
 
     ReplaySession(
@@ -31,8 +31,8 @@ final class ReplaySession implements AutoCloseable {
             final long clientId,
             final ReplayRange range,
             final short followingMode,
-            final ReplayAnswers answers) {
-        this.answers = answers;
+            final ReplayAnswers responseHandler) {
+        this.responseHandler = responseHandler;
         final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
         final int nameLength = ResourceName.encode(range.resource(), name, 0);
         final ReplayEncoder replay = new ReplayEncoder();
@@ -46,7 +46,7 @@ final class ReplaySession implements AutoCloseable {
         SchemaHistory.WIRE.stamp(request);
         requestLength = WireLimits.HEADER_LENGTH + replay.encodedLength();
         connection =
-                GatewayConnection.ofReplay(aeron, gateway, new ReplayAdapter(answers, this::onRefused), this::lose);
+                GatewayConnection.ofReplay(aeron, gateway, new ReplayAdapter(responseHandler, this::onRefused), this::markLost);
     }
 
     /** Sends the request or reads one fragment, so that the caller can stop after any record. */
@@ -54,31 +54,31 @@ final class ReplaySession implements AutoCloseable {
         if (!connection.isAdded()) {
             return 0;
         }
-        if (!isAsked && connection.canSend()) {
-            return ask();
+        if (!isRequestSent && connection.canSend()) {
+            return sendRequest();
         }
         final int fragments = connection.poll(1);
         if (fragments == 0 && connection.isEnded()) {
-            lose("ended=records");
+            markLost("ended=records");
         }
         return fragments;
     }
 
     private void onRefused(final Verdict verdict) {
         if (connection.logsIn(verdict)) {
-            isAsked = false;
+            isRequestSent = false;
         } else {
-            answers.onEnded(verdict, 0);
+            responseHandler.onEnded(verdict, 0);
         }
     }
 
-    private int ask() {
-        isAsked = connection.isSent(connection.requests().offer(request, 0, requestLength));
+    private int sendRequest() {
+        isRequestSent = connection.isSent(connection.requests().offer(request, 0, requestLength));
         return 1;
     }
 
     /** Marks the session as lost. The first reason is kept. */
-    void lose(final String reason) {
+    void markLost(final String reason) {
         if (lossReason.isEmpty()) {
             lossReason = reason;
         }

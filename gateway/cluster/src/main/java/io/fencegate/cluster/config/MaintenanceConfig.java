@@ -29,7 +29,7 @@ public record MaintenanceConfig(
     /** The maximum snapshot interval: 1 TiB of log. */
     public static final long SNAPSHOT_LENGTH_MAX = 1L << 40;
 
-    private static final long TICKS_OF_SILENCE = 5;
+    private static final long TICKS_PER_SILENCE_TIMEOUT = 5;
     private static final long STUCK_MIN_MS = 100;
     private static final long SILENCE_MIN_MS = 500;
 
@@ -67,7 +67,7 @@ public record MaintenanceConfig(
 
     /** Returns the milliseconds between two status messages, and between two checks of the log and snapshots. */
     public long tickMs() {
-        return silenceMs / TICKS_OF_SILENCE;
+        return silenceMs / TICKS_PER_SILENCE_TIMEOUT;
     }
 
     /**

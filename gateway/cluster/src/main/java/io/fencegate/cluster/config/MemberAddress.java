@@ -26,7 +26,7 @@ public record MemberAddress(
      * @throws IllegalArgumentException if the host is malformed, a port is outside 1 to 65535, or two ports are equal
      */
     public MemberAddress {
-        if (host == null || host.isEmpty() || !host.chars().allMatch(MemberAddress::isOfHost)) {
+        if (host == null || host.isEmpty() || !host.chars().allMatch(MemberAddress::isHostCharacter)) {
             throw new IllegalArgumentException("invalid host name or address: host=" + host);
         }
         final int[] ports = {ingressPort, consensusPort, logPort, catchupPort, archivePort};
@@ -51,14 +51,14 @@ public record MemberAddress(
     public static String ingressEndpoints(final List<MemberAddress> members) {
         final StringJoiner endpoints = new StringJoiner(",");
         for (int i = 0; i < members.size(); i++) {
-            endpoints.add(i + "=" + members.get(i).at(members.get(i).ingressPort));
+            endpoints.add(i + "=" + members.get(i).endpoint(members.get(i).ingressPort));
         }
         return endpoints.toString();
     }
 
     /** Returns each member's consensus endpoint as {@code host:port}, ordered by member ID. */
     public static List<String> consensusEndpoints(final List<MemberAddress> members) {
-        return members.stream().map(member -> member.at(member.consensusPort)).toList();
+        return members.stream().map(member -> member.endpoint(member.consensusPort)).toList();
     }
 
     /** Formats the members for Aeron Cluster's {@code clusterMembers} setting. */
@@ -68,23 +68,23 @@ public record MemberAddress(
             final MemberAddress member = members.get(i);
             clusterMembers.add(new StringJoiner(",")
                     .add(Integer.toString(i))
-                    .add(member.at(member.ingressPort))
-                    .add(member.at(member.consensusPort))
-                    .add(member.at(member.logPort))
-                    .add(member.at(member.catchupPort))
-                    .add(member.at(member.archivePort))
+                    .add(member.endpoint(member.ingressPort))
+                    .add(member.endpoint(member.consensusPort))
+                    .add(member.endpoint(member.logPort))
+                    .add(member.endpoint(member.catchupPort))
+                    .add(member.endpoint(member.archivePort))
                     .toString());
         }
         return clusterMembers.toString();
     }
 
     /** Returns {@code host:port} for a port of this host, with an IPv6 address in brackets. */
-    public String at(final int port) {
+    public String endpoint(final int port) {
         final boolean isBareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
         return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;
     }
 
-    private static boolean isOfHost(final int c) {
+    private static boolean isHostCharacter(final int c) {
         return c > ' ' && c < 0x7F && ",|=?/".indexOf(c) < 0;
     }
 }

@@ -19,7 +19,7 @@ final class IngressMessages {
     /** The ingress stream, which carries both the service's commands and Aeron Cluster's own messages. */
     static final int STREAM_ID = AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
 
-    private static final int NEVER = -1;
+    private static final int INVALID = -1;
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -34,7 +34,7 @@ final class IngressMessages {
      * @param flags the frame's flags
      * @return true if it does, or if it is not a kind of message that is checked
      */
-    boolean isSound(final UnsafeBuffer buffer, final int offset, final int length, final byte flags) {
+    boolean isValid(final UnsafeBuffer buffer, final int offset, final int length, final byte flags) {
         if ((flags & FrameDescriptor.BEGIN_FRAG_FLAG) == 0) {
             return true;
         }
@@ -50,7 +50,7 @@ final class IngressMessages {
         try {
             final int end = end(header.templateId());
             return end == 0 || end > 0 && end <= length && (flags & FrameDescriptor.END_FRAG_FLAG) != 0;
-        } catch (final IndexOutOfBoundsException beyond) {
+        } catch (final IndexOutOfBoundsException outOfBounds) {
             return false;
         }
     }
@@ -63,14 +63,14 @@ final class IngressMessages {
                 return connect.skipResponseChannel() < 0
                                 || connect.skipEncodedCredentials() < 0
                                 || connect.skipClientInfo() < 0
-                        ? NEVER
+                        ? INVALID
                         : connect.limit();
             case ChallengeResponseDecoder.TEMPLATE_ID:
                 response.wrapAndApplyHeader(message, 0, header);
-                return response.skipEncodedCredentials() < 0 ? NEVER : response.limit();
+                return response.skipEncodedCredentials() < 0 ? INVALID : response.limit();
             case AdminRequestDecoder.TEMPLATE_ID:
                 admin.wrapAndApplyHeader(message, 0, header);
-                return admin.skipPayload() < 0 ? NEVER : admin.limit();
+                return admin.skipPayload() < 0 ? INVALID : admin.limit();
             default:
                 return 0;
         }

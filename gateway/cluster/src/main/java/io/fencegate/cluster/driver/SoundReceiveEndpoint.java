@@ -29,7 +29,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>Runs on the driver's receiver thread.
  */
 public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits WakingReceiveEndpoint {
-    private static final int NEVER = -1;
+    private static final int INVALID = -1;
 
     private final IngressMessages ingress = new IngressMessages();
     private final TermLengths termLengths = new TermLengths();
@@ -49,7 +49,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
      * Installs this endpoint in the context of a driver that has not been launched, and returns the context. It has no
      * effect if Aeron's system property names another endpoint supplier.
      */
-    public static MediaDriver.Context with(final MediaDriver.Context context) {
+    public static MediaDriver.Context install(final MediaDriver.Context context) {
         return System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
                 ? context.receiveChannelEndpointSupplier(SoundReceiveEndpoint::new)
                 : context;
@@ -59,7 +59,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
      * Adds a filter to a driver's endpoints, which must already be installed in the context. It has no effect if
      * Aeron's system property names another endpoint supplier.
      */
-    public static void filter(final MediaDriver.Context context, final MessageFilter filter) {
+    public static void addFilter(final MediaDriver.Context context, final MessageFilter filter) {
         final ReceiveChannelEndpointSupplier endpoints = context.receiveChannelEndpointSupplier();
         if (endpoints != null) {
             context.receiveChannelEndpointSupplier((channel, dispatcher, status, concluded) -> {
@@ -77,7 +77,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
-        if (length < SetupFlyweight.HEADER_LENGTH || !termLengths.learn(header)) {
+        if (length < SetupFlyweight.HEADER_LENGTH || !termLengths.onSetup(header)) {
             dropped.incrementRelease();
             return;
         }
@@ -101,7 +101,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
             sendSetupElicitingStatusMessage(transportIndex, source, header.sessionId(), header.streamId());
             return 0;
         }
-        if (end == NEVER || hasPadding && end > termLength - header.termOffset()) {
+        if (end == INVALID || hasPadding && end > termLength - header.termOffset()) {
             dropped.incrementRelease();
             return 0;
         }
@@ -132,11 +132,11 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
      * A heartbeat is a header with a frame length of 0.
      *
      * @return the offset at which the frames end, which exceeds the datagram's length if there is padding; or
-     *     {@link #NEVER} if a frame is invalid
+     *     {@link #INVALID} if a frame is invalid
      */
     private int end(final UnsafeBuffer buffer, final int length) {
         if (length < DataHeaderFlyweight.HEADER_LENGTH) {
-            return NEVER;
+            return INVALID;
         }
         if (length == DataHeaderFlyweight.HEADER_LENGTH && frameLength(buffer, 0) == 0) {
             return length;
@@ -145,7 +145,7 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
         while (offset < length) {
             final int left = length - offset;
             if (left < DataHeaderFlyweight.HEADER_LENGTH) {
-                return NEVER;
+                return INVALID;
             }
             final int frameLength = frameLength(buffer, offset);
             final boolean isPadding =
@@ -156,23 +156,23 @@ public sealed class SoundReceiveEndpoint extends ReceiveChannelEndpoint permits 
                                 && frameLength >= DataHeaderFlyweight.HEADER_LENGTH
                                 && frameLength <= LogBufferDescriptor.TERM_MAX_LENGTH
                         ? offset + frameLength
-                        : NEVER;
+                        : INVALID;
             }
             if (frameLength < DataHeaderFlyweight.HEADER_LENGTH
                     || frameLength > left
-                    || !isPadding && !isMessageSound(buffer, offset, frameLength)) {
-                return NEVER;
+                    || !isPadding && !isMessageValid(buffer, offset, frameLength)) {
+                return INVALID;
             }
             offset += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
         }
         return length;
     }
 
-    private boolean isMessageSound(final UnsafeBuffer buffer, final int offset, final int frameLength) {
+    private boolean isMessageValid(final UnsafeBuffer buffer, final int offset, final int frameLength) {
         // The first frame's stream ID routes the whole datagram.
         final int streamId = buffer.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
         return streamId != IngressMessages.STREAM_ID
-                || ingress.isSound(
+                || ingress.isValid(
                         buffer,
                         offset + DataHeaderFlyweight.HEADER_LENGTH,
                         frameLength - DataHeaderFlyweight.HEADER_LENGTH,

@@ -26,7 +26,7 @@ final class TermLengths {
     private final Long2LongHashMap lengths = new Long2LongHashMap(UNKNOWN);
 
     /** Validates a setup message and records its term length. Returns false if it is invalid. */
-    boolean learn(final SetupFlyweight setup) {
+    boolean onSetup(final SetupFlyweight setup) {
         final int length = setup.termLength();
         final int mtu = setup.mtuLength();
         if (length < LogBufferDescriptor.TERM_MIN_LENGTH

@@ -126,10 +126,10 @@ public final class DirectoryCheck {
                         offset,
                         SnapshotMarkerDecoder.BLOCK_LENGTH,
                         SnapshotMarkerDecoder.SCHEMA_VERSION);
-        final boolean isOfConsensus = marker.typeId() == ConsensusModule.Configuration.SNAPSHOT_TYPE_ID;
+        final boolean isConsensusPart = marker.typeId() == ConsensusModule.Configuration.SNAPSHOT_TYPE_ID;
         if (marker.logPosition() != entry.position()
                 || marker.leadershipTermId() != entry.term()
-                || isOfConsensus != (entry.serviceId() == ConsensusModule.Configuration.SERVICE_ID)) {
+                || isConsensusPart != (entry.serviceId() == ConsensusModule.Configuration.SERVICE_ID)) {
             throw new CorruptFileException(index, "a snapshot entry does not match " + segment);
         }
     }

@@ -75,8 +75,8 @@ public final class MetadataCopy {
                 .putLong(newVote.position())
                 .putLong(newVote.timestamp())
                 .put(original);
-        final Path draft = Files.write(file.resolveSibling(FILE_NAME + ".new"), StoredBytes.withCrc(bytes));
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        final Path temporary = Files.write(file.resolveSibling(FILE_NAME + ".new"), StoredBytes.withCrc(bytes));
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         vote = newVote;
         entries = newEntries;
         exists = true;
@@ -100,10 +100,10 @@ public final class MetadataCopy {
             final IndexEntry before = entries.get(i);
             final IndexEntry now = newEntries.get(i);
             // An election sets the end of a term, or truncates the log to it.
-            final boolean mayEndElsewhere =
+            final boolean mayEndChange =
                     before.isTerm() && (isLastTerm || newEntries.size() > entries.size() || now.position() == logEnd);
             if (!before.isInvalidatedSnapshot()
-                    && !now.equals(mayEndElsewhere ? before.endingAt(now.position()) : before)) {
+                    && !now.equals(mayEndChange ? before.endingAt(now.position()) : before)) {
                 throw new CorruptFileException(index, "entry " + i + " differs from " + file);
             }
             isLastTerm &= !before.isTerm();

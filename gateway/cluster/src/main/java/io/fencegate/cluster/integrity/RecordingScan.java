@@ -99,7 +99,7 @@ final class RecordingScan {
         if (header.frameLength() == 0 && StoredBytes.isZero(bytes, offset, bytes.capacity())) {
             return false;
         }
-        if (!isAtItsPosition()) {
+        if (!isHeaderAtPosition()) {
             throw damaged("invalid frame header");
         }
         final int length = BitUtil.align(header.frameLength(), ALIGNMENT);
@@ -121,7 +121,7 @@ final class RecordingScan {
         return true;
     }
 
-    private boolean isAtItsPosition() {
+    private boolean isHeaderAtPosition() {
         final int termOffset = (int) (position % recording.termLength());
         return header.frameLength() >= HEADER
                 && header.frameLength() <= recording.termLength() - termOffset

@@ -33,27 +33,27 @@ public final class LoginAuthenticator implements Authenticator {
     static final long CHALLENGE_TIMEOUT_MS = 5_000;
 
     private static final byte[] NO_PROOF = new byte[0];
-    private static final byte[] NOBODY = new byte[0];
+    private static final byte[] NO_PRINCIPAL = new byte[0];
 
-    private final LoginPlace place;
-    private final LoginConfig admission;
+    private final LoginPlace service;
+    private final LoginConfig config;
     private final LoginCounters counters;
-    private final SessionLimit room;
+    private final SessionLimit sessionLimit;
     private final SecureRandom random = new SecureRandom();
     private final Map<Long, Attempt> attempts;
 
     /**
      * Creates an authenticator.
      *
-     * @param place the service that a proof is bound to
-     * @param admission the credentials and the session limit
+     * @param service the service that a proof is bound to
+     * @param config the credentials and the session limit
      */
-    public LoginAuthenticator(final LoginPlace place, final LoginConfig admission, final LoginCounters counters) {
-        this.place = place;
-        this.admission = admission;
+    public LoginAuthenticator(final LoginPlace service, final LoginConfig config, final LoginCounters counters) {
+        this.service = service;
+        this.config = config;
         this.counters = counters;
-        room = new SessionLimit(admission.sessionsMax(), counters);
-        attempts = new Bounded(2 * admission.sessionsMax() + SessionLimit.CONNECTING_MAX);
+        sessionLimit = new SessionLimit(config.sessionsMax(), counters);
+        attempts = new Bounded(2 * config.sessionsMax() + SessionLimit.CONNECTING_MAX);
     }
 
     @Override
@@ -67,16 +67,16 @@ public final class LoginAuthenticator implements Authenticator {
     public void onConnectedSession(final SessionProxy session, final long nowMs) {
         final Attempt attempt = attempts.get(session.sessionId());
         if (isMember(session.sessionId())) {
-            session.authenticate(NOBODY);
+            session.authenticate(NO_PRINCIPAL);
         } else if (attempt == null) {
             reject(session);
         } else if (attempt.hello == null) {
-            onStranger(session, nowMs);
-        } else if (!room.hasRoom(nowMs)) {
+            onMissingHello(session, nowMs);
+        } else if (!sessionLimit.hasCapacity(nowMs)) {
             if (challenge(session, attempt, LoginChallenge.refused(LoginRefusal.SESSION_LIMIT), nowMs)) {
                 counters.onSessionRefused();
             }
-        } else if (admission.isAnonymous()) {
+        } else if (config.isAnonymous()) {
             authenticate(session, Principal.ANONYMOUS, nowMs);
         } else if (!attempt.hello.principal().isNamed()) {
             if (challenge(session, attempt, LoginChallenge.refused(LoginRefusal.LOGIN_REQUIRED), nowMs)) {
@@ -86,7 +86,7 @@ public final class LoginAuthenticator implements Authenticator {
             final byte[] nonce = new byte[LoginHello.NONCE_LENGTH];
             random.nextBytes(nonce);
             attempt.check =
-                    LoginCheck.of(place, attempt.hello, admission.credentials().book(), nonce);
+                    LoginCheck.of(service, attempt.hello, config.credentials().book(), nonce);
             challenge(session, attempt, attempt.check.challenge(), nowMs);
         }
     }
@@ -96,23 +96,23 @@ public final class LoginAuthenticator implements Authenticator {
         final Attempt attempt = attempts.get(sessionId);
         if (attempt != null) {
             attempt.proof = encodedCredentials;
-            attempt.isAnswered = true;
+            attempt.hasResponse = true;
         }
     }
 
     @Override
     public void onChallengedSession(final SessionProxy session, final long nowMs) {
         final Attempt attempt = attempts.get(session.sessionId());
-        if (attempt == null || !attempt.isAnswered && nowMs - attempt.challengedMs > CHALLENGE_TIMEOUT_MS) {
+        if (attempt == null || !attempt.hasResponse && nowMs - attempt.challengedMs > CHALLENGE_TIMEOUT_MS) {
             counters.onLoginRefused();
             reject(session);
-        } else if (attempt.isAnswered && attempt.challenge.refusal() != null) {
+        } else if (attempt.hasResponse && attempt.challenge.refusal() != null) {
             reject(session); // Counted when the refusal was sent.
-        } else if (attempt.isAnswered && attempt.isSigned) {
+        } else if (attempt.hasResponse && attempt.isSigned) {
             authenticate(session, attempt.hello.principal(), nowMs);
-        } else if (attempt.isAnswered && attempt.check.accepts(attempt.proof)) {
+        } else if (attempt.hasResponse && attempt.check.accepts(attempt.proof)) {
             onProven(session, attempt, nowMs);
-        } else if (attempt.isAnswered) {
+        } else if (attempt.hasResponse) {
             counters.onLoginRefused();
             reject(session);
         }
@@ -124,7 +124,7 @@ public final class LoginAuthenticator implements Authenticator {
             authenticate(session, attempt.hello.principal(), nowMs);
         } else if (session.challenge(signature)) {
             attempt.isSigned = true;
-            attempt.isAnswered = false;
+            attempt.hasResponse = false;
             attempt.challengedMs = nowMs;
         }
     }
@@ -137,11 +137,11 @@ public final class LoginAuthenticator implements Authenticator {
     }
 
     /** Handles a client that sent no login hello, and so is not a Fencegate client. */
-    private void onStranger(final SessionProxy session, final long nowMs) {
-        if (!admission.isAnonymous()) {
+    private void onMissingHello(final SessionProxy session, final long nowMs) {
+        if (!config.isAnonymous()) {
             counters.onLoginRefused();
             reject(session);
-        } else if (!room.hasRoom(nowMs)) {
+        } else if (!sessionLimit.hasCapacity(nowMs)) {
             counters.onSessionRefused();
             reject(session);
         } else {
@@ -161,11 +161,11 @@ public final class LoginAuthenticator implements Authenticator {
     }
 
     private void authenticate(final SessionProxy session, final Principal principal, final long nowMs) {
-        final SessionPrincipal known =
-                new SessionPrincipal(principal, principal.isNamed() ? admission.operator() : Principal.ANONYMOUS);
-        if (session.authenticate(known.encode())) {
+        final SessionPrincipal logged =
+                new SessionPrincipal(principal, principal.isNamed() ? config.operator() : Principal.ANONYMOUS);
+        if (session.authenticate(logged.encode())) {
             attempts.remove(session.sessionId());
-            room.onLetIn(nowMs);
+            sessionLimit.onAdmitted(nowMs);
         }
     }
 
@@ -181,7 +181,7 @@ public final class LoginAuthenticator implements Authenticator {
         private LoginChallenge challenge;
         private long challengedMs;
         private byte[] proof = NO_PROOF;
-        private boolean isAnswered;
+        private boolean hasResponse;
         private boolean isSigned;
 
         Attempt(final LoginHello hello) {

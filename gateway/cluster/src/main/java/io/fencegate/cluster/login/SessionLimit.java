@@ -13,11 +13,11 @@ public final class SessionLimit {
     /** The connections that Aeron Cluster allows above the session limit, so that they can be sent a refusal. */
     public static final int CONNECTING_MAX = 64;
 
-    private static final long LET_IN_MAX_MS = 2_000;
+    private static final long ADMITTED_TIMEOUT_MS = 2_000;
 
     private final int sessionsMax;
     private final LoginCounters counters;
-    private final Queue<Long> letInMs = new ArrayDeque<>();
+    private final Queue<Long> admittedMs = new ArrayDeque<>();
     private long openedSeen;
 
     SessionLimit(final int sessionsMax, final LoginCounters counters) {
@@ -25,19 +25,19 @@ public final class SessionLimit {
         this.counters = counters;
     }
 
-    boolean hasRoom(final long nowMs) {
+    boolean hasCapacity(final long nowMs) {
         final long opened = counters.sessionsOpened();
-        for (; openedSeen < opened && !letInMs.isEmpty(); openedSeen++) {
-            letInMs.remove();
+        for (; openedSeen < opened && !admittedMs.isEmpty(); openedSeen++) {
+            admittedMs.remove();
         }
         openedSeen = opened;
-        while (!letInMs.isEmpty() && nowMs - letInMs.element() > LET_IN_MAX_MS) {
-            letInMs.remove();
+        while (!admittedMs.isEmpty() && nowMs - admittedMs.element() > ADMITTED_TIMEOUT_MS) {
+            admittedMs.remove();
         }
-        return counters.sessions() + letInMs.size() < sessionsMax;
+        return counters.sessions() + admittedMs.size() < sessionsMax;
     }
 
-    void onLetIn(final long nowMs) {
-        letInMs.add(nowMs);
+    void onAdmitted(final long nowMs) {
+        admittedMs.add(nowMs);
     }
 }

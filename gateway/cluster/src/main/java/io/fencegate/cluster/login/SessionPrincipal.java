@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  */
 public record SessionPrincipal(Principal principal, Principal operator) {
     private static final String SEPARATOR = "\n";
-    private static final SessionPrincipal NOBODY = new SessionPrincipal(Principal.ANONYMOUS, Principal.ANONYMOUS);
+    private static final SessionPrincipal ANONYMOUS = new SessionPrincipal(Principal.ANONYMOUS, Principal.ANONYMOUS);
 
     /** Returns the session's {@code encodedPrincipal}. */
     public byte[] encode() {
@@ -30,13 +30,13 @@ public record SessionPrincipal(Principal principal, Principal operator) {
     /** Decodes a session's {@code encodedPrincipal}. Null, empty or invalid bytes give an anonymous principal. */
     public static SessionPrincipal decode(final byte[] bytes) {
         if (bytes == null || bytes.length == 0) {
-            return NOBODY;
+            return ANONYMOUS;
         }
         final String text = new String(bytes, StandardCharsets.ISO_8859_1);
         final int separator = text.indexOf(SEPARATOR);
         final String name = separator < 0 ? text : text.substring(0, separator);
         final String operator = separator < 0 ? "" : text.substring(separator + 1);
-        final boolean isWhole = Principal.isName(name) && (operator.isEmpty() || Principal.isName(operator));
-        return isWhole ? new SessionPrincipal(new Principal(name), new Principal(operator)) : NOBODY;
+        final boolean isValid = Principal.isName(name) && (operator.isEmpty() || Principal.isName(operator));
+        return isValid ? new SessionPrincipal(new Principal(name), new Principal(operator)) : ANONYMOUS;
     }
 }

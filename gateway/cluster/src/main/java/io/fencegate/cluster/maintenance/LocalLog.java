@@ -34,7 +34,7 @@ final class LocalLog implements AutoCloseable {
     /** Reads the current positions. The commit position is supplied by the caller. */
     LogPositions read(final long committed) {
         if (!new File(cluster, RecordingLog.RECORDING_LOG_FILE_NAME).exists()) {
-            return LogPositions.NOTHING;
+            return LogPositions.EMPTY;
         }
         try (RecordingLog recordings = new RecordingLog(cluster, false)) {
             snapshots = Snapshots.of(recordings.entries());
@@ -74,12 +74,12 @@ final class LocalLog implements AutoCloseable {
      * @return the number of segments and recordings that were purged
      */
     long purge(final long below) {
-        long gone = 0;
+        long purged = 0;
         if (log != null && below > log.start()) {
             final long base =
                     AeronArchive.segmentFileBasePosition(log.start(), below, log.termLength(), log.segmentLength());
             if (base > log.start()) {
-                gone += archive.purgeSegments(log.id(), base);
+                purged += archive.purgeSegments(log.id(), base);
             }
         }
         // Snapshots are purged oldest first, so the search can stop at the newest one that is already gone.
@@ -91,9 +91,9 @@ final class LocalLog implements AutoCloseable {
         for (final long old : outdated.subList(first, outdated.size())) {
             archive.purgeRecording(old);
             purgedLast = old;
-            gone++;
+            purged++;
         }
-        return gone;
+        return purged;
     }
 
     @Override

@@ -29,14 +29,14 @@ import org.agrona.concurrent.EpochClock;
  * <p>Runs on the maintenance thread, except where a method states otherwise.
  */
 public final class MaintenanceAgent implements Agent {
-    private static final long LOOK_MS = 20;
-    private static final long TICK_IN_MOTION_MS = 100;
+    private static final long READINESS_INTERVAL_MS = 20;
+    private static final long FAST_TICK_MS = 100;
 
     private final MaintainedNode node;
     private final Aeron aeron;
     private final EpochClock clock;
     private final ServiceHooks service;
-    private final NodeParts parts;
+    private final NodeParts control;
     private final ErrorHandler errorHandler;
     private final MembershipTracker members;
     private final StatusExchange exchange;
@@ -46,12 +46,12 @@ public final class MaintenanceAgent implements Agent {
     private final MaintenanceCounters counters;
     private Membership membership;
     private ConsensusGauges consensus;
-    private Seeding seeding;
-    private volatile LogPositions extent = LogPositions.NOTHING;
-    private String progress = "";
+    private Seeding logCopy;
+    private volatile LogPositions extent = LogPositions.EMPTY;
+    private String lastReported = "";
     private boolean isRefused;
-    private long strangers;
-    private long nextLookMs;
+    private long foreignStatuses;
+    private long nextReadinessCheckMs;
     private long nextTickMs;
     private volatile NodeState readiness = NodeState.WAITING;
 
@@ -60,7 +60,7 @@ public final class MaintenanceAgent implements Agent {
      *
      * @param aeron a dedicated client that uses a conductor invoker; closed with the agent
      * @param archive that client's archive session; closed with the agent
-     * @param parts starts the node's other components and receives the agent's events
+     * @param control starts the node's other components and receives the agent's events
      * @param errorHandler receives the errors of operations that will be retried
      */
     public MaintenanceAgent(
@@ -69,13 +69,13 @@ public final class MaintenanceAgent implements Agent {
             final AeronArchive archive,
             final EpochClock clock,
             final ServiceHooks service,
-            final NodeParts parts,
+            final NodeParts control,
             final ErrorHandler errorHandler) {
         this.node = node;
         this.aeron = aeron;
         this.clock = clock;
         this.service = service;
-        this.parts = parts;
+        this.control = control;
         this.errorHandler = errorHandler;
         membership = Membership.read(node.cluster());
         members = new MembershipTracker(
@@ -117,12 +117,12 @@ public final class MaintenanceAgent implements Agent {
             throw new AgentTerminationException("the maintenance agent's Aeron client is closed");
         }
         work += exchange.poll();
-        if (nowMs >= nextLookMs) {
-            nextLookMs = nowMs + LOOK_MS;
-            work += look(nowMs);
+        if (nowMs >= nextReadinessCheckMs) {
+            nextReadinessCheckMs = nowMs + READINESS_INTERVAL_MS;
+            work += checkReadiness(nowMs);
         }
         if (nowMs >= nextTickMs) {
-            nextTickMs = nowMs + TICK_IN_MOTION_MS;
+            nextTickMs = nowMs + FAST_TICK_MS;
             work += tick(nowMs);
         }
         return work;
@@ -130,8 +130,8 @@ public final class MaintenanceAgent implements Agent {
 
     @Override
     public void onClose() {
-        parts.onEnded();
-        CloseHelper.closeAll(seeding, exchange, localLog, aeron);
+        control.onTerminated();
+        CloseHelper.closeAll(logCopy, exchange, localLog, aeron);
     }
 
     @Override
@@ -140,53 +140,53 @@ public final class MaintenanceAgent implements Agent {
     }
 
     private void onStatus(final MemberStatus status) {
-        if (membership.state() == DirectoryState.MEMBER && MembershipTracker.isForeign(status, membership.founders())) {
-            strangers++;
+        if (membership.state() == DirectoryState.MEMBER && MembershipTracker.isForeign(status, membership.initialIncarnations())) {
+            foreignStatuses++;
         }
         members.onStatus(clock.time(), status);
     }
 
-    private int look(final long nowMs) {
-        return consensus == null ? 0 : show(readinessOfConsensus(nowMs));
+    private int checkReadiness(final long nowMs) {
+        return consensus == null ? 0 : publishReadiness(readinessOfConsensus(nowMs));
     }
 
     private NodeState readinessOfConsensus(final long nowMs) {
         if (!consensus.isJoined() || !service.isBootstrapped()) {
             return tracker.onJoining(nowMs);
         }
-        final long committed = Math.max(consensus.committed(), members.committed(nowMs, membership.founders()));
+        final long committed = Math.max(consensus.committed(), members.committed(nowMs, membership.initialIncarnations()));
         return tracker.onJoined(
                 nowMs,
                 committed,
-                parts.progress().positionApplied(),
-                parts.progress().dutyCycles());
+                control.progress().positionApplied(),
+                control.progress().dutyCycles());
     }
 
     private int tick(final long nowMs) {
         service.onMaintenanceTick();
-        parts.onTick();
+        control.onTick();
         final boolean isSnapshotUnderWay = consensus != null && !consensus.isNeutral();
         extent = localLog.read(consensus == null ? LogPositions.NONE : consensus.committed());
         final MemberStatus own = status();
-        exchange.tell(own);
-        counters.show(extent, snapshots.failures(), members.hearing(nowMs));
-        counters.troubles(parts.errors(), exchange.refused() + strangers);
+        exchange.send(own);
+        counters.publish(extent, snapshots.failures(), members.activeMembers(nowMs));
+        counters.publishErrors(control.errors(), exchange.refused() + foreignStatuses);
         if (consensus == null) {
             return join(nowMs, own);
         }
-        final boolean areAllHeard = members.isComplete(nowMs, membership.founders());
-        service.onFeatureLevelOfAll(areAllHeard ? exchange.featureLevelOfAll() : StatusExchange.FEATURE_LEVEL_INITIAL);
-        if (areAllHeard) {
+        final boolean areAllActive = members.isComplete(nowMs, membership.initialIncarnations());
+        service.onFeatureLevelOfAll(areAllActive ? exchange.featureLevelOfAll() : StatusExchange.FEATURE_LEVEL_INITIAL);
+        if (areAllActive) {
             nextTickMs = nowMs + node.config().tickMs();
         }
         // A service that is still starting may be restoring its own state, which a restart of the node would abort.
-        final String outdated = parts.progress().dutyCycles() > 0 ? members.outdated(nowMs, own) : "";
+        final String outdated = control.progress().dutyCycles() > 0 ? members.outdated(nowMs, own) : "";
         if (!outdated.isEmpty()) {
-            parts.onOutdated(outdated);
+            control.onOutdated(outdated);
             return 0;
         }
-        tell(members.laxity(nowMs, own));
-        return keepSnapshots(nowMs, isSnapshotUnderWay) + purge(nowMs, own);
+        report(members.loginMismatch(nowMs, own));
+        return requestSnapshotIfDue(nowMs, isSnapshotUnderWay) + purge(nowMs, own);
     }
 
     private MemberStatus status() {
@@ -194,8 +194,8 @@ public final class MaintenanceAgent implements Agent {
                 node.memberId(),
                 membership.state(),
                 membership.incarnation(),
-                members.heard(membership.incarnation()),
-                membership.founders(),
+                members.knownIncarnations(membership.incarnation()),
+                membership.initialIncarnations(),
                 localLog.candidateTermId(),
                 extent,
                 service.isLoginRequired());
@@ -205,58 +205,58 @@ public final class MaintenanceAgent implements Agent {
         if (isRefused) {
             return 0;
         }
-        if (seeding != null) {
+        if (logCopy != null) {
             return seed();
         }
         final Decision decision = members.decide(nowMs, own);
         switch (decision.step()) {
-            case FOUND -> keep(DirectoryState.MEMBER, decision);
+            case BOOTSTRAP -> storeMembership(DirectoryState.MEMBER, decision);
             case SEED -> {
-                keep(DirectoryState.SEEDING, decision);
-                seeding = new Seeding(parts.startCopy(), aeron.countersReader());
-                show(NodeState.SEEDING);
+                storeMembership(DirectoryState.SEEDING, decision);
+                logCopy = new Seeding(control.startCopy(), aeron.countersReader());
+                publishReadiness(NodeState.SEEDING);
             }
-            case AWAIT_SEED -> show(NodeState.SEEDING);
-            case WAIT -> show(NodeState.WAITING);
+            case AWAIT_SEED -> publishReadiness(NodeState.SEEDING);
+            case WAIT -> publishReadiness(NodeState.WAITING);
             case START -> start();
             case REFUSE -> {
                 isRefused = true;
-                parts.onRefused(decision.fact());
+                control.onRefused(decision.message());
                 return 1;
             }
             case OUTDATED -> {
                 isRefused = true;
-                parts.onOutdated(decision.fact());
+                control.onOutdated(decision.message());
                 return 1;
             }
             default -> throw new IllegalStateException("unexpected membership step: step=" + decision.step());
         }
-        tell(decision.fact());
+        report(decision.message());
         return 1;
     }
 
-    private void keep(final DirectoryState state, final Decision decision) {
-        membership = membership.with(state, decision.founders());
+    private void storeMembership(final DirectoryState state, final Decision decision) {
+        membership = membership.with(state, decision.initialIncarnations());
         membership.write(node.cluster());
     }
 
     private int seed() {
         final SeedGoal goal = members.seedGoal(membership.incarnation());
         if (goal == null) {
-            tell("is copying the log and waiting for all members to acknowledge that it has rejoined: unaware="
+            report("is copying the log and waiting for all members to acknowledge that it has rejoined: unaware="
                     + members.unaware(membership.incarnation()));
             return 0;
         }
-        final boolean isOfOlderTerm = service.stepsDownAtLaterVote() && localLog.lastTermId() < goal.candidateTermId();
-        if (isOfOlderTerm || !seeding.has(goal.logEnd())) {
+        final boolean hasOlderTerm = service.stepsDownAtLaterVote() && localLog.lastTermId() < goal.candidateTermId();
+        if (hasOlderTerm || !logCopy.hasReached(goal.logEnd())) {
             return 0;
         }
-        seeding.close();
-        seeding = null;
+        logCopy.close();
+        logCopy = null;
         forbidVotes(goal.candidateTermId());
-        membership = membership.with(DirectoryState.MEMBER, membership.founders());
+        membership = membership.with(DirectoryState.MEMBER, membership.initialIncarnations());
         membership.write(node.cluster());
-        tell("has copied the log: logEnd=" + goal.logEnd());
+        report("has copied the log: logEnd=" + goal.logEnd());
         return 1;
     }
 
@@ -270,11 +270,11 @@ public final class MaintenanceAgent implements Agent {
     }
 
     private void start() {
-        onStarted(parts.startConsensus());
-        tell("");
+        onStarted(control.startConsensus());
+        report("");
     }
 
-    private int keepSnapshots(final long nowMs, final boolean isUnderWay) {
+    private int requestSnapshotIfDue(final long nowMs, final boolean isUnderWay) {
         if (!consensus.isLeader() || !consensus.isJoined()) {
             snapshots.onFollowing();
             return 0;
@@ -286,7 +286,7 @@ public final class MaintenanceAgent implements Agent {
         final boolean isDue =
                 snapshots.isDue(nowMs, extent.committed(), extent.snapshotNewest(), members.isSeedWanted(nowMs));
         if (isDue && service.isPermanent(extent.snapshotNewest()) && consensus.trySnapshot()) {
-            snapshots.onAsked(nowMs, extent.committed());
+            snapshots.onRequested(nowMs, extent.committed());
             return 1;
         }
         return 0;
@@ -297,24 +297,24 @@ public final class MaintenanceAgent implements Agent {
         return limit > 0 && localLog.purge(limit) > 0 ? 1 : 0;
     }
 
-    private int show(final NodeState now) {
-        if (now == readiness && counters.isShown(now)) {
+    private int publishReadiness(final NodeState state) {
+        if (state == readiness && counters.isPublished(state)) {
             return 0;
         }
-        counters.readiness(now);
-        readiness = now;
+        counters.publishReadiness(state);
+        readiness = state;
         return 1;
     }
 
-    private void tell(final String fact) {
-        final String told = exchange.refused() == 0 || fact.isEmpty()
-                ? fact
-                : fact + "; received status messages from an unrecognised sender: check " + node.role()
+    private void report(final String message) {
+        final String text = exchange.refused() == 0 || message.isEmpty()
+                ? message
+                : message + "; received status messages from an unrecognised sender: check " + node.role()
                         + ".members and --node";
-        if (!told.equals(progress)) {
-            progress = told;
-            if (!told.isEmpty()) {
-                parts.onProgress("member " + node.memberId() + " " + told);
+        if (!text.equals(lastReported)) {
+            lastReported = text;
+            if (!text.isEmpty()) {
+                control.onProgress("member " + node.memberId() + " " + text);
             }
         }
     }

@@ -24,13 +24,13 @@ public final class MaintenanceCounters {
     public static final int LOG_START_TYPE_ID = 5217;
 
     /** Members that are not silent, including this one. */
-    public static final int MEMBERS_HEARD_TYPE_ID = 5218;
+    public static final int ACTIVE_MEMBERS_TYPE_ID = 5218;
 
     /** Errors in the node's components since it started, excluding warnings. Its listener receives the details. */
     public static final int ERRORS_TYPE_ID = 5219;
 
     /** Status messages that did not come from another member of this cluster. */
-    public static final int STRANGERS_HEARD_TYPE_ID = 5223;
+    public static final int FOREIGN_STATUSES_TYPE_ID = 5223;
 
     /** The offset of the member ID in a key. */
     public static final int MEMBER_ID_OFFSET = 0;
@@ -45,8 +45,8 @@ public final class MaintenanceCounters {
     private final Counter snapshotNewest;
     private final Counter snapshotsFailed;
     private final Counter logStart;
-    private final Counter membersHeard;
-    private final Counter strangersHeard;
+    private final Counter activeMembers;
+    private final Counter foreignStatuses;
     private final Counter errors;
 
     MaintenanceCounters(final Aeron aeron, final String role, final int memberId) {
@@ -57,29 +57,29 @@ public final class MaintenanceCounters {
         snapshotNewest = add(SNAPSHOT_POSITION_TYPE_ID, "position of the newest snapshot");
         snapshotsFailed = add(SNAPSHOTS_FAILED_TYPE_ID, "snapshots failed");
         logStart = add(LOG_START_TYPE_ID, "start of the log");
-        membersHeard = add(MEMBERS_HEARD_TYPE_ID, "members heard");
-        strangersHeard = add(STRANGERS_HEARD_TYPE_ID, "strangers heard");
+        activeMembers = add(ACTIVE_MEMBERS_TYPE_ID, "members heard");
+        foreignStatuses = add(FOREIGN_STATUSES_TYPE_ID, "strangers heard");
         errors = add(ERRORS_TYPE_ID, "errors");
     }
 
-    void show(final LogPositions log, final long failures, final int heard) {
+    void publish(final LogPositions log, final long failures, final int activeMemberCount) {
         snapshotNewest.setRelease(log.snapshotNewest());
         snapshotsFailed.setRelease(failures);
         logStart.setRelease(log.start());
-        membersHeard.setRelease(heard);
+        activeMembers.setRelease(activeMemberCount);
     }
 
-    void troubles(final long errorCount, final long strangerCount) {
+    void publishErrors(final long errorCount, final long foreignStatusCount) {
         errors.setRelease(errorCount);
-        strangersHeard.setRelease(strangerCount);
+        foreignStatuses.setRelease(foreignStatusCount);
     }
 
-    boolean isShown(final NodeState now) {
-        return readiness.get() == now.code();
+    boolean isPublished(final NodeState state) {
+        return readiness.get() == state.code();
     }
 
-    void readiness(final NodeState now) {
-        readiness.setRelease(now.code());
+    void publishReadiness(final NodeState state) {
+        readiness.setRelease(state.code());
     }
 
     private Counter add(final int typeId, final String label) {

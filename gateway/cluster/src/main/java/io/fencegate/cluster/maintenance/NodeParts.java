@@ -26,14 +26,14 @@ public interface NodeParts {
     void onTick();
 
     /** Reports that the node must stop, because its directory or login settings conflict with the cluster's. */
-    void onRefused(String fact);
+    void onRefused(String message);
 
     /** Reports that the node must stop, because the other members have purged log that it lacks. */
-    void onOutdated(String fact);
+    void onOutdated(String message);
 
     /** Reports that the maintenance agent has terminated. Unless the node is closing, this is fatal. */
-    void onEnded();
+    void onTerminated();
 
     /** Reports progress, such as what the node is waiting for. */
-    void onProgress(String fact);
+    void onProgress(String message);
 }

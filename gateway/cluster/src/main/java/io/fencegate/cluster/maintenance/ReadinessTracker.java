@@ -16,11 +16,11 @@ final class ReadinessTracker {
     private final long lagMs;
     private final long stuckMs;
     private long lastMs;
-    private long lastBeats;
+    private long lastDutyCycles;
     private long lastApplied;
-    private long speechlessMs;
-    private long motionlessMs;
-    private long behindMs;
+    private long unresponsiveMs;
+    private long stalledMs;
+    private long laggingMs;
 
     ReadinessTracker(final MaintenanceConfig config) {
         lagLengthMax = config.lagLengthMax();
@@ -31,9 +31,9 @@ final class ReadinessTracker {
     /** Records a sample of a node that is in an election or is not yet bootstrapped, and returns {@code JOINING}. */
     NodeState onJoining(final long nowMs) {
         lastMs = nowMs;
-        speechlessMs = 0;
-        motionlessMs = 0;
-        behindMs = 0;
+        unresponsiveMs = 0;
+        stalledMs = 0;
+        laggingMs = 0;
         return NodeState.JOINING;
     }
 
@@ -42,20 +42,20 @@ final class ReadinessTracker {
      *
      * @param committed the commit position
      * @param applied the position up to which the service has applied the log
-     * @param beats the service's number of duty cycles
+     * @param dutyCycles the service's number of duty cycles
      * @return {@code READY}, {@code LAGGING} or {@code STUCK}
      */
-    NodeState onJoined(final long nowMs, final long committed, final long applied, final long beats) {
+    NodeState onJoined(final long nowMs, final long committed, final long applied, final long dutyCycles) {
         final long stepMs = Math.min(STEP_MAX_MS, Math.max(0, nowMs - lastMs));
         lastMs = nowMs;
-        speechlessMs = beats == lastBeats ? speechlessMs + stepMs : 0;
-        motionlessMs = applied == lastApplied && applied < committed ? motionlessMs + stepMs : 0;
-        behindMs = committed - applied > lagLengthMax ? behindMs + stepMs : 0;
-        lastBeats = beats;
+        unresponsiveMs = dutyCycles == lastDutyCycles ? unresponsiveMs + stepMs : 0;
+        stalledMs = applied == lastApplied && applied < committed ? stalledMs + stepMs : 0;
+        laggingMs = committed - applied > lagLengthMax ? laggingMs + stepMs : 0;
+        lastDutyCycles = dutyCycles;
         lastApplied = applied;
-        if (speechlessMs >= stuckMs || motionlessMs >= stuckMs) {
+        if (unresponsiveMs >= stuckMs || stalledMs >= stuckMs) {
             return NodeState.STUCK;
         }
-        return behindMs >= lagMs ? NodeState.LAGGING : NodeState.READY;
+        return laggingMs >= lagMs ? NodeState.LAGGING : NodeState.READY;
     }
 }

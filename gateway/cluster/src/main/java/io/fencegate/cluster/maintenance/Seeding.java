@@ -23,7 +23,7 @@ final class Seeding implements AutoCloseable {
     }
 
     /** Returns whether the snapshot has been copied, and the log up to this position. */
-    boolean has(final long logPosition) {
+    boolean hasReached(final long logPosition) {
         return counters.getCounterValue(stateId) == ClusterBackup.State.BACKING_UP.code()
                 && counters.getCounterValue(positionId) >= logPosition;
     }

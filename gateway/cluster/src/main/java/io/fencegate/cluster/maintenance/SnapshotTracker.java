@@ -8,17 +8,17 @@ package io.fencegate.cluster.maintenance;
  */
 final class SnapshotTracker {
     /** The time after which a snapshot in progress counts as failed. */
-    static final long PATIENCE_MS = 60_000;
+    static final long TIMEOUT_MS = 60_000;
 
     /** The delay before a failed first snapshot is requested again for a member that has no log. */
     static final long RETRY_MS = 10_000;
 
-    private static final long NOT_ASKED = Long.MIN_VALUE;
+    private static final long NOT_REQUESTED = Long.MIN_VALUE;
 
     private final long snapshotLength;
-    private long askedPosition = NOT_ASKED;
-    private long askedMs;
-    private long lastAskedPosition;
+    private long requestedPosition = NOT_REQUESTED;
+    private long requestedMs;
+    private long lastRequestedPosition;
     private boolean hasFailed;
     private long failures;
 
@@ -28,8 +28,8 @@ final class SnapshotTracker {
 
     /** Discards any pending request, because only a leader tracks the outcome. */
     void onFollowing() {
-        askedPosition = NOT_ASKED;
-        lastAskedPosition = 0;
+        requestedPosition = NOT_REQUESTED;
+        lastRequestedPosition = 0;
         hasFailed = false;
     }
 
@@ -41,17 +41,17 @@ final class SnapshotTracker {
      * @return true once for each failed request
      */
     boolean isFailed(final long nowMs, final long newest, final boolean isUnderWay) {
-        if (askedPosition == NOT_ASKED) {
+        if (requestedPosition == NOT_REQUESTED) {
             return false;
         }
-        if (newest >= askedPosition) {
-            askedPosition = NOT_ASKED;
+        if (newest >= requestedPosition) {
+            requestedPosition = NOT_REQUESTED;
             return false;
         }
-        if (isUnderWay && nowMs - askedMs < PATIENCE_MS) {
+        if (isUnderWay && nowMs - requestedMs < TIMEOUT_MS) {
             return false;
         }
-        askedPosition = NOT_ASKED;
+        requestedPosition = NOT_REQUESTED;
         hasFailed = true;
         failures++;
         return true;
@@ -65,20 +65,20 @@ final class SnapshotTracker {
      * @param isSeedWanted whether a member without a log is waiting for a snapshot
      */
     boolean isDue(final long nowMs, final long committed, final long newest, final boolean isSeedWanted) {
-        if (askedPosition != NOT_ASKED) {
+        if (requestedPosition != NOT_REQUESTED) {
             return false;
         }
-        if (isSeedWanted && newest < 0 && (!hasFailed || nowMs - askedMs >= RETRY_MS)) {
+        if (isSeedWanted && newest < 0 && (!hasFailed || nowMs - requestedMs >= RETRY_MS)) {
             return true;
         }
-        return committed - Math.max(newest, lastAskedPosition) >= snapshotLength;
+        return committed - Math.max(newest, lastRequestedPosition) >= snapshotLength;
     }
 
     /** Records a request, with the commit position at that time. */
-    void onAsked(final long nowMs, final long committed) {
-        askedPosition = committed;
-        lastAskedPosition = committed;
-        askedMs = nowMs;
+    void onRequested(final long nowMs, final long committed) {
+        requestedPosition = committed;
+        lastRequestedPosition = committed;
+        requestedMs = nowMs;
     }
 
     /** Returns the number of requested snapshots that did not complete. */

@@ -30,13 +30,13 @@ record Snapshots(long newest, long second, List<Long> outdated) {
 
     static Snapshots of(final List<RecordingLog.Entry> entries) {
         // The recording log is never trimmed and grows with every snapshot, so the parts are matched through a set.
-        final Set<Moment> ofService = entries.stream()
+        final Set<Moment> serviceParts = entries.stream()
                 .filter(entry -> isPart(entry, SERVICE_ID) && entry.isValid)
                 .map(Moment::of)
                 .collect(Collectors.toSet());
         final List<Long> positions = entries.stream()
                 .filter(entry -> isPart(entry, ConsensusModule.Configuration.SERVICE_ID) && entry.isValid)
-                .filter(own -> ofService.contains(Moment.of(own)))
+                .filter(consensusPart -> serviceParts.contains(Moment.of(consensusPart)))
                 .map(entry -> entry.logPosition)
                 .distinct()
                 .sorted(Comparator.reverseOrder())

@@ -16,5 +16,5 @@ public record LogPositions(long start, long end, long committed, long snapshotNe
     public static final long NONE = -1;
 
     /** The positions of a node without a log or snapshots. */
-    public static final LogPositions NOTHING = new LogPositions(NONE, NONE, NONE, NONE, NONE);
+    public static final LogPositions EMPTY = new LogPositions(NONE, NONE, NONE, NONE, NONE);
 }

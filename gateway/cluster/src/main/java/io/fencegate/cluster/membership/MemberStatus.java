@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param state the state of its directory
  * @param incarnation the random ID of its directory, which changes when the directory is wiped
- * @param heard each member's incarnation as known to this one, including its own; 0 where unknown
- * @param founders each member's incarnation at bootstrap; all 0 while the directory is empty
+ * @param knownIncarnations each member's incarnation as known to this one, including its own; 0 where unknown
+ * @param initialIncarnations each member's incarnation at bootstrap; all 0 while the directory is empty
  * @param candidateTermId the highest term in which it was a candidate or voted, or -1
  * @param log the positions of its log and snapshots
  * @param isLoginRequired whether its clients must log in
@@ -19,14 +19,14 @@ public record MemberStatus(
         int memberId,
         DirectoryState state,
         long incarnation,
-        List<Long> heard,
-        List<Long> founders,
+        List<Long> knownIncarnations,
+        List<Long> initialIncarnations,
         long candidateTermId,
         LogPositions log,
         boolean isLoginRequired) {
     /** Copies the lists. */
     public MemberStatus {
-        heard = List.copyOf(heard);
-        founders = List.copyOf(founders);
+        knownIncarnations = List.copyOf(knownIncarnations);
+        initialIncarnations = List.copyOf(initialIncarnations);
     }
 }

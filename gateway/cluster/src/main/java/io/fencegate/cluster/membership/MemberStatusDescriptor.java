@@ -31,7 +31,7 @@ final class MemberStatusDescriptor {
     private static final int MEMBERS_MAX = 5;
     private static final int MEMBER_ID_OFFSET = 4;
     private static final int MEMBERS_OFFSET = 8;
-    private static final int STANDING_OFFSET = 12;
+    private static final int STATE_OFFSET = 12;
     private static final int INCARNATION_OFFSET = 16;
     private static final int CANDIDATE_TERM_OFFSET = 24;
     private static final int START_OFFSET = 32;
@@ -39,8 +39,8 @@ final class MemberStatusDescriptor {
     private static final int COMMITTED_OFFSET = 48;
     private static final int SNAPSHOT_NEWEST_OFFSET = 56;
     private static final int SNAPSHOT_SECOND_OFFSET = 64;
-    private static final int HEARD_OFFSET = 72;
-    private static final int FOUNDERS_OFFSET = 112;
+    private static final int KNOWN_INCARNATIONS_OFFSET = 72;
+    private static final int INITIAL_INCARNATIONS_OFFSET = 112;
     private static final int LOGIN_REQUIRED_OFFSET = 152;
 
     private MemberStatusDescriptor() {}
@@ -49,8 +49,8 @@ final class MemberStatusDescriptor {
         buffer.setMemory(0, LENGTH, (byte) 0);
         putInt(buffer, 0, FORMAT);
         putInt(buffer, MEMBER_ID_OFFSET, status.memberId());
-        putInt(buffer, MEMBERS_OFFSET, status.heard().size());
-        putInt(buffer, STANDING_OFFSET, status.state().code());
+        putInt(buffer, MEMBERS_OFFSET, status.knownIncarnations().size());
+        putInt(buffer, STATE_OFFSET, status.state().code());
         putLong(buffer, INCARNATION_OFFSET, status.incarnation());
         putLong(buffer, CANDIDATE_TERM_OFFSET, status.candidateTermId());
         putLong(buffer, START_OFFSET, status.log().start());
@@ -58,8 +58,8 @@ final class MemberStatusDescriptor {
         putLong(buffer, COMMITTED_OFFSET, status.log().committed());
         putLong(buffer, SNAPSHOT_NEWEST_OFFSET, status.log().snapshotNewest());
         putLong(buffer, SNAPSHOT_SECOND_OFFSET, status.log().snapshotSecond());
-        putAll(buffer, HEARD_OFFSET, status.heard());
-        putAll(buffer, FOUNDERS_OFFSET, status.founders());
+        putAll(buffer, KNOWN_INCARNATIONS_OFFSET, status.knownIncarnations());
+        putAll(buffer, INITIAL_INCARNATIONS_OFFSET, status.initialIncarnations());
         putInt(buffer, LOGIN_REQUIRED_OFFSET, status.isLoginRequired() ? 1 : 0);
     }
 
@@ -76,7 +76,7 @@ final class MemberStatusDescriptor {
             return null;
         }
         final int memberId = getInt(buffer, offset + MEMBER_ID_OFFSET);
-        final DirectoryState state = DirectoryState.ofCode(getInt(buffer, offset + STANDING_OFFSET));
+        final DirectoryState state = DirectoryState.ofCode(getInt(buffer, offset + STATE_OFFSET));
         if (memberId < 0 || memberId >= members || state == null) {
             return null;
         }
@@ -84,8 +84,8 @@ final class MemberStatusDescriptor {
                 memberId,
                 state,
                 getLong(buffer, offset + INCARNATION_OFFSET),
-                getAll(buffer, offset + HEARD_OFFSET, members),
-                getAll(buffer, offset + FOUNDERS_OFFSET, members),
+                getAll(buffer, offset + KNOWN_INCARNATIONS_OFFSET, members),
+                getAll(buffer, offset + INITIAL_INCARNATIONS_OFFSET, members),
                 getLong(buffer, offset + CANDIDATE_TERM_OFFSET),
                 new LogPositions(
                         getLong(buffer, offset + START_OFFSET),

@@ -27,10 +27,10 @@ import java.util.zip.CRC32C;
  *
  * @param members the size of the cluster
  * @param incarnation the directory's random, non-zero ID, which changes when the directory is wiped
- * @param founders each member's incarnation at bootstrap; all 0 while the directory is empty, or if the cluster
+ * @param initialIncarnations each member's incarnation at bootstrap; all 0 while the directory is empty, or if the cluster
  *     predates this file
  */
-public record Membership(int memberId, int members, DirectoryState state, long incarnation, List<Long> founders) {
+public record Membership(int memberId, int members, DirectoryState state, long incarnation, List<Long> initialIncarnations) {
     public static final String FILE_NAME = "membership";
 
     private static final String FORMAT = "1";
@@ -38,21 +38,21 @@ public record Membership(int memberId, int members, DirectoryState state, long i
 
     /** Validates the values and copies the list. */
     public Membership {
-        founders = List.copyOf(founders);
-        if (founders.size() != members || memberId < 0 || memberId >= members || incarnation == 0) {
+        initialIncarnations = List.copyOf(initialIncarnations);
+        if (initialIncarnations.size() != members || memberId < 0 || memberId >= members || incarnation == 0) {
             throw new IllegalArgumentException("invalid membership: memberId=" + memberId + " members=" + members
-                    + " founders=" + founders.size() + " incarnation=" + incarnation);
+                    + " founders=" + initialIncarnations.size() + " incarnation=" + incarnation);
         }
     }
 
     /** Returns the membership of an empty directory, with a new incarnation. */
-    public static Membership fresh(final int memberId, final int members) {
-        return new Membership(memberId, members, DirectoryState.EMPTY, newIncarnation(), nobody(members));
+    public static Membership empty(final int memberId, final int members) {
+        return new Membership(memberId, members, DirectoryState.EMPTY, newIncarnation(), noIncarnations(members));
     }
 
     /** Returns a copy with a different state and initial incarnations. */
-    public Membership with(final DirectoryState other, final List<Long> otherFounders) {
-        return new Membership(memberId, members, other, incarnation, otherFounders);
+    public Membership with(final DirectoryState other, final List<Long> otherIncarnations) {
+        return new Membership(memberId, members, other, incarnation, otherIncarnations);
     }
 
     /**
@@ -60,14 +60,14 @@ public record Membership(int memberId, int members, DirectoryState state, long i
      */
     public long clusterId() {
         long id = 0;
-        for (final long founder : founders) {
-            id = (id + founder) * CLUSTER_ID_MULTIPLIER;
+        for (final long initial : initialIncarnations) {
+            id = (id + initial) * CLUSTER_ID_MULTIPLIER;
         }
         return id == 0 ? 1 : id;
     }
 
     /** Returns the initial incarnations of a cluster that is not bootstrapped: a zero for each member. */
-    public static List<Long> nobody(final int members) {
+    public static List<Long> noIncarnations(final int members) {
         return Collections.nCopies(members, 0L);
     }
 
@@ -78,8 +78,8 @@ public record Membership(int memberId, int members, DirectoryState state, long i
      * @throws CorruptFileException if it is damaged or has an unknown format
      * @throws UncheckedIOException if it cannot be read
      */
-    public static Membership read(final Path folder) {
-        final Path file = folder.resolve(FILE_NAME);
+    public static Membership read(final Path directory) {
+        final Path file = directory.resolve(FILE_NAME);
         if (!Files.exists(file)) {
             return null;
         }
@@ -97,16 +97,16 @@ public record Membership(int memberId, int members, DirectoryState state, long i
             if (!FORMAT.equals(values.get("format"))) {
                 throw new IllegalArgumentException("format=" + values.get("format") + " expected=" + FORMAT);
             }
-            final List<Long> founders = new ArrayList<>();
-            for (final String founder : values.get("founders").split(",")) {
-                founders.add(Long.parseUnsignedLong(founder, 16));
+            final List<Long> initialIncarnations = new ArrayList<>();
+            for (final String initial : values.get("founders").split(",")) {
+                initialIncarnations.add(Long.parseUnsignedLong(initial, 16));
             }
             return new Membership(
                     Integer.parseInt(values.get("memberId")),
                     Integer.parseInt(values.get("members")),
                     DirectoryState.valueOf(values.get("standing")),
                     Long.parseUnsignedLong(values.get("incarnation"), 16),
-                    founders);
+                    initialIncarnations);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the membership file: file=" + file, e);
         } catch (final RuntimeException damaged) {
@@ -119,16 +119,16 @@ public record Membership(int memberId, int members, DirectoryState state, long i
      *
      * @throws UncheckedIOException if it cannot be written
      */
-    public void write(final Path folder) {
+    public void write(final Path directory) {
         final String text = "format=" + FORMAT + "\nmemberId=" + memberId + "\nmembers=" + members + "\nstanding="
                 + state + "\nincarnation=" + Long.toHexString(incarnation) + "\nfounders="
-                + founders.stream().map(Long::toHexString).collect(Collectors.joining(","))
+                + initialIncarnations.stream().map(Long::toHexString).collect(Collectors.joining(","))
                 + "\n";
-        final Path draft = folder.resolve(FILE_NAME + ".new");
+        final Path temporary = directory.resolve(FILE_NAME + ".new");
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             try (FileChannel channel = FileChannel.open(
-                    draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+                    temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
                 final ByteBuffer bytes = ByteBuffer.wrap(withChecksum(text).getBytes(StandardCharsets.US_ASCII));
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
@@ -136,14 +136,14 @@ public record Membership(int memberId, int members, DirectoryState state, long i
                 channel.force(true);
             }
             Files.move(
-                    draft,
-                    folder.resolve(FILE_NAME),
+                    temporary,
+                    directory.resolve(FILE_NAME),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
-            sync(folder);
-            sync(folder.getParent());
+            sync(directory);
+            sync(directory.getParent());
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot write the membership file: file=" + folder.resolve(FILE_NAME), e);
+            throw new UncheckedIOException("cannot write the membership file: file=" + directory.resolve(FILE_NAME), e);
         }
     }
 
@@ -153,14 +153,14 @@ public record Membership(int memberId, int members, DirectoryState state, long i
         return "checksum=" + Long.toHexString(crc.getValue()) + "\n" + text;
     }
 
-    private static void sync(final Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    private static void sync(final Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
     private static long newIncarnation() {
-        final long drawn = new SecureRandom().nextLong();
-        return drawn == 0 ? 1 : drawn;
+        final long random = new SecureRandom().nextLong();
+        return random == 0 ? 1 : random;
     }
 }

@@ -32,7 +32,7 @@ public final class MembershipTracker {
         /** Wait for a snapshot that can be copied. */
         AWAIT_SEED,
         /** Join the bootstrap of a new cluster. */
-        FOUND,
+        BOOTSTRAP,
         /** Copy the log. */
         SEED,
         /** Take part in elections. */
@@ -46,10 +46,10 @@ public final class MembershipTracker {
     /**
      * A step and its reason.
      *
-     * @param founders the cluster's initial incarnations, if the step needs them
-     * @param fact a one-line message for the operator, or an empty string
+     * @param initialIncarnations the cluster's initial incarnations, if the step needs them
+     * @param message a one-line message for the operator, or an empty string
      */
-    public record Decision(Step step, List<Long> founders, String fact) {}
+    public record Decision(Step step, List<Long> initialIncarnations, String message) {}
 
     /**
      * What a reseeding member must reach before it votes.
@@ -67,7 +67,7 @@ public final class MembershipTracker {
     private final long silenceMs;
     private final long logBudget;
     private final MemberStatus[] statuses;
-    private final long[] heardMs;
+    private final long[] receivedMs;
 
     /**
      * Creates a tracker that has received no status yet.
@@ -85,30 +85,30 @@ public final class MembershipTracker {
         this.members = members;
         this.silenceMs = silenceMs;
         statuses = new MemberStatus[members];
-        heardMs = new long[members];
+        receivedMs = new long[members];
     }
 
     /** Records a status from another member. */
     public void onStatus(final long nowMs, final MemberStatus status) {
         statuses[status.memberId()] = status;
-        heardMs[status.memberId()] = nowMs;
+        receivedMs[status.memberId()] = nowMs;
     }
 
     /** Returns each member's last known incarnation, or 0 if there is none. The argument is this member's own. */
-    public List<Long> heard(final long incarnation) {
+    public List<Long> knownIncarnations(final long incarnation) {
         return IntStream.range(0, members)
                 .mapToObj(i -> i == memberId ? incarnation : statuses[i] == null ? 0L : statuses[i].incarnation())
                 .toList();
     }
 
     /** Returns the number of members that are not silent, including this one. */
-    public int hearing(final long nowMs) {
-        return 1 + (int) others().filter(i -> isFresh(i, nowMs)).count();
+    public int activeMembers(final long nowMs) {
+        return 1 + (int) others().filter(i -> isActive(i, nowMs)).count();
     }
 
     /** Returns false while any other member is silent, has no log or belongs to another cluster. */
-    public boolean isComplete(final long nowMs, final List<Long> founders) {
-        return others().allMatch(i -> isFresh(i, nowMs) && isOf(i, founders));
+    public boolean isComplete(final long nowMs, final List<Long> initialIncarnations) {
+        return others().allMatch(i -> isActive(i, nowMs) && belongsTo(i, initialIncarnations));
     }
 
     /** Returns the next step for this member, which has not started Raft. {@code own} is its status. */
@@ -126,11 +126,11 @@ public final class MembershipTracker {
      * @return the position, or {@link LogPositions#NONE} if nothing may be purged
      */
     public long purgeLimit(final long nowMs, final MemberStatus own) {
-        final long ofAll = snapshotSecondOf(members, nowMs, own);
+        final long limitOfAll = snapshotSecondOf(members, nowMs, own);
         if (logBudget == 0 || own.log().end() - own.log().start() <= logBudget) {
-            return ofAll;
+            return limitOfAll;
         }
-        return Math.max(ofAll, Math.min(own.log().end() - logBudget, snapshotSecondOf(majority(), nowMs, own)));
+        return Math.max(limitOfAll, Math.min(own.log().end() - logBudget, snapshotSecondOf(majority(), nowMs, own)));
     }
 
     /**
@@ -147,15 +147,15 @@ public final class MembershipTracker {
     }
 
     /** Returns the highest commit position that an active peer has reported, or {@link LogPositions#NONE}. */
-    public long committed(final long nowMs, final List<Long> founders) {
-        return peers(nowMs, founders)
+    public long committed(final long nowMs, final List<Long> initialIncarnations) {
+        return peers(nowMs, initialIncarnations)
                 .mapToLong(i -> statuses[i].log().committed())
                 .reduce(LogPositions.NONE, Math::max);
     }
 
     /** Returns whether an active member has no log, and so needs a snapshot to copy. */
     public boolean isSeedWanted(final long nowMs) {
-        return others().anyMatch(i -> isFresh(i, nowMs) && statuses[i].state() != DirectoryState.MEMBER);
+        return others().anyMatch(i -> isActive(i, nowMs) && statuses[i].state() != DirectoryState.MEMBER);
     }
 
     /**
@@ -188,12 +188,12 @@ public final class MembershipTracker {
      * @param own this member's status
      * @return a one-line message if so; otherwise an empty string
      */
-    public String laxity(final long nowMs, final MemberStatus own) {
+    public String loginMismatch(final long nowMs, final MemberStatus own) {
         final StringJoiner stricter = new StringJoiner(",");
         if (!own.isLoginRequired()) {
-            others().filter(i -> isFresh(i, nowMs)
+            others().filter(i -> isActive(i, nowMs)
                             && statuses[i].isLoginRequired()
-                            && !isForeign(statuses[i], own.founders()))
+                            && !isForeign(statuses[i], own.initialIncarnations()))
                     .forEach(i -> stricter.add(Integer.toString(i)));
         }
         return stricter.length() == 0
@@ -203,43 +203,43 @@ public final class MembershipTracker {
     }
 
     /** Returns whether a status comes from a member of a cluster with other initial incarnations. */
-    public static boolean isForeign(final MemberStatus status, final List<Long> founders) {
-        return status.state() == DirectoryState.MEMBER && !status.founders().equals(founders);
+    public static boolean isForeign(final MemberStatus status, final List<Long> initialIncarnations) {
+        return status.state() == DirectoryState.MEMBER && !status.initialIncarnations().equals(initialIncarnations);
     }
 
     private Decision decideMember(final long nowMs, final MemberStatus own) {
-        final List<Long> founders = own.founders();
-        final String laxity = laxity(nowMs, own);
-        if (!laxity.isEmpty()) {
-            return decision(Step.REFUSE, founders, laxity);
+        final List<Long> initialIncarnations = own.initialIncarnations();
+        final String mismatch = loginMismatch(nowMs, own);
+        if (!mismatch.isEmpty()) {
+            return decision(Step.REFUSE, initialIncarnations, mismatch);
         }
         final int purger = purgedPast(nowMs, own);
         if (purger != NO_MEMBER) {
             // Without a budget only a restored directory can be outdated, and the operator has to know at once.
             return logBudget == 0 || canCopy(nowMs, own, purger)
-                    ? decision(Step.OUTDATED, founders, outdatedMessage(own, purger))
+                    ? decision(Step.OUTDATED, initialIncarnations, outdatedMessage(own, purger))
                     : decision(
                             Step.WAIT,
-                            founders,
-                            "has an outdated log and is waiting for a majority to copy from: " + census(nowMs));
+                            initialIncarnations,
+                            "has an outdated log and is waiting for a majority to copy from: " + describeMembers(nowMs));
         }
-        if (1 + countOf(nowMs, founders) >= majority()) {
-            return decision(Step.START, founders, "");
+        if (1 + countPeers(nowMs, initialIncarnations) >= majority()) {
+            return decision(Step.START, initialIncarnations, "");
         }
-        final List<Long> others = foundersOfMost(nowMs, founders);
-        if (others != null && countOf(nowMs, others) >= majority()) {
+        final List<Long> others = mostCommonCluster(nowMs, initialIncarnations);
+        if (others != null && countPeers(nowMs, others) >= majority()) {
             return decision(
                     Step.REFUSE,
-                    founders,
-                    "has a directory that belongs to another cluster: founders=" + hex(founders) + " foundersOfOthers="
+                    initialIncarnations,
+                    "has a directory that belongs to another cluster: founders=" + hex(initialIncarnations) + " foundersOfOthers="
                             + hex(others) + "; check " + role + ".members and --dir");
         }
-        return decision(Step.WAIT, founders, "is waiting for a majority of its cluster: " + census(nowMs));
+        return decision(Step.WAIT, initialIncarnations, "is waiting for a majority of its cluster: " + describeMembers(nowMs));
     }
 
     /** Returns the highest second-newest snapshot that this many members, including this one, have reached. */
     private long snapshotSecondOf(final int count, final long nowMs, final MemberStatus own) {
-        final long[] ascending = peers(nowMs, own.founders())
+        final long[] ascending = peers(nowMs, own.initialIncarnations())
                 .mapToLong(i -> statuses[i].log().snapshotSecond())
                 .sorted()
                 .toArray();
@@ -253,7 +253,7 @@ public final class MembershipTracker {
 
     /** Returns a member whose log starts after the end of this one's, or {@link #NO_MEMBER}. */
     private int purgedPast(final long nowMs, final MemberStatus own) {
-        return peers(nowMs, own.founders())
+        return peers(nowMs, own.initialIncarnations())
                 .filter(i -> statuses[i].log().start() > Math.max(0, own.log().end()))
                 .findFirst()
                 .orElse(NO_MEMBER);
@@ -262,7 +262,7 @@ public final class MembershipTracker {
     /** Other outdated members do not count: they cannot follow a leader either. */
     private boolean canCopy(final long nowMs, final MemberStatus own, final int purger) {
         final long start = statuses[purger].log().start();
-        return peers(nowMs, own.founders())
+        return peers(nowMs, own.initialIncarnations())
                         .filter(i -> statuses[i].log().end() >= start)
                         .count()
                 >= majority();
@@ -278,73 +278,73 @@ public final class MembershipTracker {
     }
 
     /** Returns the other members of this cluster that are not silent. */
-    private IntStream peers(final long nowMs, final List<Long> founders) {
-        return others().filter(i -> isFresh(i, nowMs) && isOf(i, founders));
+    private IntStream peers(final long nowMs, final List<Long> initialIncarnations) {
+        return others().filter(i -> isActive(i, nowMs) && belongsTo(i, initialIncarnations));
     }
 
     private Decision decideEmpty(final long nowMs, final MemberStatus own) {
         final boolean isEmpty = own.state() == DirectoryState.EMPTY;
         for (int i = 0; i < members; i++) {
-            if (isEmpty && i != memberId && isFresh(i, nowMs) && isFoundedWith(statuses[i], own.incarnation())) {
-                return decision(Step.FOUND, statuses[i].founders(), "");
+            if (isEmpty && i != memberId && isActive(i, nowMs) && wasBootstrappedWith(statuses[i], own.incarnation())) {
+                return decision(Step.BOOTSTRAP, statuses[i].initialIncarnations(), "");
             }
         }
-        final List<Long> heard = heard(own.incarnation());
+        final List<Long> known = knownIncarnations(own.incarnation());
         final boolean isUnanimous = isEmpty
-                && others().allMatch(i -> isFresh(i, nowMs)
+                && others().allMatch(i -> isActive(i, nowMs)
                         && statuses[i].state() == DirectoryState.EMPTY
-                        && statuses[i].heard().equals(heard));
+                        && statuses[i].knownIncarnations().equals(known));
         if (isUnanimous) {
-            return decision(Step.FOUND, heard, "");
+            return decision(Step.BOOTSTRAP, known, "");
         }
-        final List<Long> founders = foundersOfMost(nowMs, null);
-        if (founders == null) {
+        final List<Long> initialIncarnations = mostCommonCluster(nowMs, null);
+        if (initialIncarnations == null) {
             return decision(
                     Step.WAIT,
-                    Membership.nobody(members),
-                    "has no log and is waiting for all members to confirm that the cluster is new: " + census(nowMs));
+                    Membership.noIncarnations(members),
+                    "has no log and is waiting for all members to confirm that the cluster is new: " + describeMembers(nowMs));
         }
         final boolean hasSnapshot = others().anyMatch(i ->
-                isFresh(i, nowMs) && isOf(i, founders) && statuses[i].log().snapshotNewest() >= 0);
-        if (countOf(nowMs, founders) >= majority() && hasSnapshot) {
-            return decision(Step.SEED, founders, "has no log and is copying it from the leader");
+                isActive(i, nowMs) && belongsTo(i, initialIncarnations) && statuses[i].log().snapshotNewest() >= 0);
+        if (countPeers(nowMs, initialIncarnations) >= majority() && hasSnapshot) {
+            return decision(Step.SEED, initialIncarnations, "has no log and is copying it from the leader");
         }
         return decision(
-                Step.AWAIT_SEED, founders, "has no log and is waiting for a leader to copy it from: " + census(nowMs));
+                Step.AWAIT_SEED, initialIncarnations, "has no log and is waiting for a leader to copy it from: " + describeMembers(nowMs));
     }
 
-    private boolean isFoundedWith(final MemberStatus status, final long incarnation) {
-        return status.state() == DirectoryState.MEMBER && status.founders().get(memberId) == incarnation;
+    private boolean wasBootstrappedWith(final MemberStatus status, final long incarnation) {
+        return status.state() == DirectoryState.MEMBER && status.initialIncarnations().get(memberId) == incarnation;
     }
 
     /** Returns the initial incarnations that most active members report, other than the excluded ones; null if none. */
-    private List<Long> foundersOfMost(final long nowMs, final List<Long> butNot) {
+    private List<Long> mostCommonCluster(final long nowMs, final List<Long> excluded) {
         final Map<List<Long>, Integer> counts = new HashMap<>();
-        others().filter(i -> isFresh(i, nowMs) && statuses[i].state() == DirectoryState.MEMBER)
-                .mapToObj(i -> statuses[i].founders())
-                .filter(founders -> !founders.equals(butNot))
-                .forEach(founders -> counts.merge(founders, 1, Integer::sum));
+        others().filter(i -> isActive(i, nowMs) && statuses[i].state() == DirectoryState.MEMBER)
+                .mapToObj(i -> statuses[i].initialIncarnations())
+                .filter(initialIncarnations -> !initialIncarnations.equals(excluded))
+                .forEach(initialIncarnations -> counts.merge(initialIncarnations, 1, Integer::sum));
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(null);
     }
 
-    private long countOf(final long nowMs, final List<Long> founders) {
-        return peers(nowMs, founders).count();
+    private long countPeers(final long nowMs, final List<Long> initialIncarnations) {
+        return peers(nowMs, initialIncarnations).count();
     }
 
-    private boolean isOf(final int member, final List<Long> founders) {
+    private boolean belongsTo(final int member, final List<Long> initialIncarnations) {
         return statuses[member].state() == DirectoryState.MEMBER
-                && statuses[member].founders().equals(founders);
+                && statuses[member].initialIncarnations().equals(initialIncarnations);
     }
 
-    private boolean isFresh(final int member, final long nowMs) {
-        return statuses[member] != null && nowMs - heardMs[member] <= silenceMs;
+    private boolean isActive(final int member, final long nowMs) {
+        return statuses[member] != null && nowMs - receivedMs[member] <= silenceMs;
     }
 
     private boolean knows(final int member, final long incarnation) {
-        return statuses[member] != null && statuses[member].heard().get(memberId) == incarnation;
+        return statuses[member] != null && statuses[member].knownIncarnations().get(memberId) == incarnation;
     }
 
     private IntStream others() {
@@ -355,15 +355,15 @@ public final class MembershipTracker {
         return members / 2 + 1;
     }
 
-    private String census(final long nowMs) {
-        final StringJoiner census = new StringJoiner(" ");
-        others().forEach(i -> census.add(
-                "member" + i + "=" + (isFresh(i, nowMs) ? statuses[i].state().name() : "silent")));
-        return census.toString();
+    private String describeMembers(final long nowMs) {
+        final StringJoiner states = new StringJoiner(" ");
+        others().forEach(i -> states.add(
+                "member" + i + "=" + (isActive(i, nowMs) ? statuses[i].state().name() : "silent")));
+        return states.toString();
     }
 
-    private static Decision decision(final Step step, final List<Long> founders, final String fact) {
-        return new Decision(step, founders, fact);
+    private static Decision decision(final Step step, final List<Long> initialIncarnations, final String message) {
+        return new Decision(step, initialIncarnations, message);
     }
 
     private static String hex(final List<Long> incarnations) {

@@ -84,21 +84,21 @@ public final class StatusExchange implements AutoCloseable {
     }
 
     /** Offers this member's status to every other member, and returns the number of offers that succeeded. */
-    public int tell(final MemberStatus status) {
+    public int send(final MemberStatus status) {
         MemberStatusDescriptor.encode(status, buffer);
-        int told = 0;
+        int sent = 0;
         for (int i = 0; i < publications.length; i++) {
-            if (i != memberId && isAdded(i)) {
+            if (i != memberId && tryAddPublication(i)) {
                 final long result = publications[i].offer(
                         buffer, 0, MemberStatusDescriptor.LENGTH, (term, offset, length) -> featureLevels[memberId]);
-                told += result > 0 ? 1 : 0;
+                sent += result > 0 ? 1 : 0;
                 if (result == Publication.CLOSED || result == Publication.MAX_POSITION_EXCEEDED) {
                     CloseHelper.close(publications[i]);
                     publications[i] = null;
                 }
             }
         }
-        return told;
+        return sent;
     }
 
     /** Returns the number of messages that were not a valid status from another member. */
@@ -119,7 +119,7 @@ public final class StatusExchange implements AutoCloseable {
     }
 
     /** Adds a member's publication if it is missing. A host name that does not resolve now may resolve later. */
-    private boolean isAdded(final int member) {
+    private boolean tryAddPublication(final int member) {
         if (publications[member] == null) {
             try {
                 publications[member] = aeron.addExclusivePublication(CHANNEL + endpoints.get(member), STREAM_ID);

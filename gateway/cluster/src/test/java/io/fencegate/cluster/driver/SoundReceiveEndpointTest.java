@@ -48,7 +48,7 @@ class SoundReceiveEndpointTest {
         try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        driver = MediaDriver.launch(SoundReceiveEndpoint.with(new MediaDriver.Context())
+        driver = MediaDriver.launch(SoundReceiveEndpoint.install(new MediaDriver.Context())
                 .aeronDirectoryName(directory.resolve("aeron").toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .termBufferSparseFile(true)

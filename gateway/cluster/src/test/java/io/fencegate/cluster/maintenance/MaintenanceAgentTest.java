@@ -152,7 +152,7 @@ class MaintenanceAgentTest {
         }
 
         @Override
-        public void onEnded() {
+        public void onTerminated() {
             count++;
         }
 

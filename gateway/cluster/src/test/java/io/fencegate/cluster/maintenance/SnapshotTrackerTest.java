@@ -28,7 +28,7 @@ class SnapshotTrackerTest {
     void aSnapshotIsDueOncePerLength() {
         assertFalse(tracker.isDue(0, LENGTH - 1, NONE, false));
         assertTrue(tracker.isDue(0, LENGTH, NONE, false));
-        tracker.onAsked(0, LENGTH);
+        tracker.onRequested(0, LENGTH);
         assertFalse(tracker.isDue(1, 5 * LENGTH, NONE, false));
         assertFalse(tracker.isFailed(1, NONE, true));
 
@@ -40,7 +40,7 @@ class SnapshotTrackerTest {
 
     @Test
     void oneThatDidNotComeIsCountedOnceAndAskedForAtTheNextLength() {
-        tracker.onAsked(0, LENGTH);
+        tracker.onRequested(0, LENGTH);
         assertTrue(tracker.isFailed(100, NONE, false));
         assertFalse(tracker.isFailed(200, NONE, false));
         assertEquals(1, tracker.failures());
@@ -50,14 +50,14 @@ class SnapshotTrackerTest {
 
     @Test
     void oneThatTakesForEverIsFailed() {
-        tracker.onAsked(0, LENGTH);
-        assertFalse(tracker.isFailed(SnapshotTracker.PATIENCE_MS - 1, NONE, true));
-        assertTrue(tracker.isFailed(SnapshotTracker.PATIENCE_MS, NONE, true));
+        tracker.onRequested(0, LENGTH);
+        assertFalse(tracker.isFailed(SnapshotTracker.TIMEOUT_MS - 1, NONE, true));
+        assertTrue(tracker.isFailed(SnapshotTracker.TIMEOUT_MS, NONE, true));
     }
 
     @Test
     void aNewLeaderGoesByWhatThereIs() {
-        tracker.onAsked(0, LENGTH);
+        tracker.onRequested(0, LENGTH);
         tracker.onFollowing();
         assertFalse(tracker.isFailed(1, NONE, false));
         assertTrue(tracker.isDue(1, LENGTH, NONE, false));
@@ -70,7 +70,7 @@ class SnapshotTrackerTest {
         assertFalse(tracker.isDue(0, 10, NONE, false));
         assertTrue(tracker.isDue(0, 10, NONE, true));
         assertFalse(tracker.isDue(0, 10, 5, true));
-        tracker.onAsked(0, 10);
+        tracker.onRequested(0, 10);
         assertTrue(tracker.isFailed(1, NONE, false));
         assertFalse(tracker.isDue(SnapshotTracker.RETRY_MS - 1, 10, NONE, true));
         assertTrue(tracker.isDue(SnapshotTracker.RETRY_MS, 10, NONE, true));

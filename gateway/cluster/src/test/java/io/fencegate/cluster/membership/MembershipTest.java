@@ -26,8 +26,8 @@ class MembershipTest {
     void whatIsWrittenIsRead() {
         final Path folder = directory.resolve("cluster");
         assertNull(Membership.read(folder));
-        final Membership fresh = Membership.fresh(2, 3);
-        assertNotEquals(fresh.incarnation(), Membership.fresh(2, 3).incarnation());
+        final Membership fresh = Membership.empty(2, 3);
+        assertNotEquals(fresh.incarnation(), Membership.empty(2, 3).incarnation());
 
         fresh.write(folder);
         assertEquals(fresh, Membership.read(folder));
@@ -77,7 +77,7 @@ class MembershipTest {
         final UnsafeBuffer message = new UnsafeBuffer(buffer, 8, MemberStatusDescriptor.LENGTH);
         assertNull(decode(buffer, 3));
         final MemberStatus status =
-                new MemberStatus(1, DirectoryState.EMPTY, 1, FOUNDERS, FOUNDERS, 7, LogPositions.NOTHING, false);
+                new MemberStatus(1, DirectoryState.EMPTY, 1, FOUNDERS, FOUNDERS, 7, LogPositions.EMPTY, false);
         MemberStatusDescriptor.encode(status, message);
         assertEquals(status, decode(buffer, 3));
         assertNull(decode(buffer, 5));

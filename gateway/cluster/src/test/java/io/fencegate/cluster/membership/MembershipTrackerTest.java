@@ -31,8 +31,8 @@ class MembershipTrackerTest {
 
         hear(empty(1, 11, ALL));
 
-        assertEquals(Step.FOUND, decide(own).step());
-        assertEquals(ALL, decide(own).founders());
+        assertEquals(Step.BOOTSTRAP, decide(own).step());
+        assertEquals(ALL, decide(own).initialIncarnations());
     }
 
     @Test
@@ -56,8 +56,8 @@ class MembershipTrackerTest {
     void aFounderFollowsTheOthersAndAWipedOneDoesNot() {
         hear(member(1, ALL, log(0, 100)));
 
-        assertEquals(Step.FOUND, decide(empty(0, 10, NOBODY)).step());
-        assertEquals(ALL, decide(empty(0, 10, NOBODY)).founders());
+        assertEquals(Step.BOOTSTRAP, decide(empty(0, 10, NOBODY)).step());
+        assertEquals(ALL, decide(empty(0, 10, NOBODY)).initialIncarnations());
         assertEquals(Step.AWAIT_SEED, decide(empty(0, 77, NOBODY)).step());
     }
 
@@ -66,7 +66,7 @@ class MembershipTrackerTest {
         hear(empty(1, 11, ALL));
         hear(empty(2, 12, ALL));
         final MemberStatus own =
-                new MemberStatus(0, DirectoryState.SEEDING, 10, ALL, NOBODY, -1, LogPositions.NOTHING, false);
+                new MemberStatus(0, DirectoryState.SEEDING, 10, ALL, NOBODY, -1, LogPositions.EMPTY, false);
         assertEquals(Step.WAIT, decide(own).step());
 
         hear(member(1, ALL, log(0, 100)));
@@ -84,7 +84,7 @@ class MembershipTrackerTest {
         hear(member(2, ALL, log(0, 100)));
 
         assertEquals(Step.SEED, decide(own).step());
-        assertEquals(ALL, decide(own).founders());
+        assertEquals(ALL, decide(own).initialIncarnations());
     }
 
     @Test
@@ -108,7 +108,7 @@ class MembershipTrackerTest {
 
         final Decision decision = decide(own);
         assertEquals(Step.REFUSE, decision.step());
-        assertTrue(decision.fact().contains("belongs to another cluster: founders=a,b,c"), decision.fact());
+        assertTrue(decision.message().contains("belongs to another cluster: founders=a,b,c"), decision.message());
     }
 
     @Test
@@ -122,11 +122,11 @@ class MembershipTrackerTest {
 
         final Decision decision = decide(lax);
         assertEquals(Step.REFUSE, decision.step());
-        assertTrue(decision.fact().contains("require a login, but other members do: members=1;"), decision.fact());
+        assertTrue(decision.message().contains("require a login, but other members do: members=1;"), decision.message());
         assertEquals(Step.START, decide(strict).step());
-        assertEquals("", tracker.laxity(nowMs, strict));
+        assertEquals("", tracker.loginMismatch(nowMs, strict));
         nowMs += SILENCE_MS + 1;
-        assertEquals("", tracker.laxity(nowMs, lax));
+        assertEquals("", tracker.loginMismatch(nowMs, lax));
     }
 
     @Test
@@ -134,13 +134,13 @@ class MembershipTrackerTest {
         hear(member(1, ALL, log(101, 200)));
         assertEquals(Step.OUTDATED, decide(member(0, ALL, log(0, 100))).step());
         assertEquals(Step.START, decide(member(0, ALL, log(0, 101))).step());
-        assertEquals(Step.OUTDATED, decide(member(0, ALL, LogPositions.NOTHING)).step());
+        assertEquals(Step.OUTDATED, decide(member(0, ALL, LogPositions.EMPTY)).step());
     }
 
     @Test
     void aFounderWithoutALogYetIsNotOld() {
         hear(member(1, ALL, log(0, 200)));
-        assertEquals(Step.START, decide(member(0, ALL, LogPositions.NOTHING)).step());
+        assertEquals(Step.START, decide(member(0, ALL, LogPositions.EMPTY)).step());
     }
 
     @Test
@@ -201,10 +201,10 @@ class MembershipTrackerTest {
     void whoIsAloneIsComplete() {
         final MembershipTracker alone = new MembershipTracker("sequencer", 0, 1, SILENCE_MS, 0);
         final MemberStatus own = new MemberStatus(
-                0, DirectoryState.EMPTY, 10, List.of(10L), List.of(0L), -1, LogPositions.NOTHING, false);
+                0, DirectoryState.EMPTY, 10, List.of(10L), List.of(0L), -1, LogPositions.EMPTY, false);
 
-        assertEquals(Step.FOUND, alone.decide(nowMs, own).step());
-        assertEquals(List.of(10L), alone.decide(nowMs, own).founders());
+        assertEquals(Step.BOOTSTRAP, alone.decide(nowMs, own).step());
+        assertEquals(List.of(10L), alone.decide(nowMs, own).initialIncarnations());
         assertTrue(alone.isComplete(nowMs, List.of(10L)));
         assertFalse(alone.isSeedWanted(nowMs));
     }
@@ -215,10 +215,10 @@ class MembershipTrackerTest {
         assertFalse(tracker.isSeedWanted(nowMs));
         hear(empty(2, 12, ALL));
         assertTrue(tracker.isSeedWanted(nowMs));
-        assertEquals(3, tracker.hearing(nowMs));
+        assertEquals(3, tracker.activeMembers(nowMs));
         nowMs += SILENCE_MS + 1;
         assertFalse(tracker.isSeedWanted(nowMs));
-        assertEquals(1, tracker.hearing(nowMs));
+        assertEquals(1, tracker.activeMembers(nowMs));
     }
 
     private Decision decide(final MemberStatus own) {
@@ -231,7 +231,7 @@ class MembershipTrackerTest {
 
     private static MemberStatus empty(final int memberId, final long incarnation, final List<Long> heard) {
         return new MemberStatus(
-                memberId, DirectoryState.EMPTY, incarnation, heard, NOBODY, -1, LogPositions.NOTHING, false);
+                memberId, DirectoryState.EMPTY, incarnation, heard, NOBODY, -1, LogPositions.EMPTY, false);
     }
 
     private static MemberStatus member(final int memberId, final List<Long> founders, final LogPositions log) {
@@ -244,8 +244,8 @@ class MembershipTrackerTest {
                 status.memberId(),
                 status.state(),
                 status.incarnation(),
-                status.heard(),
-                status.founders(),
+                status.knownIncarnations(),
+                status.initialIncarnations(),
                 status.candidateTermId(),
                 status.log(),
                 true);

@@ -21,10 +21,10 @@ public final class AccessTable {
     private final List<AccessRule> rules = new ArrayList<>();
     private final Map<String, Prefixes> prefixes = new HashMap<>();
     private long revision;
-    private AccessChange last = AccessChange.NONE;
+    private AccessChange lastChange = AccessChange.NONE;
 
     /** Returns whether there are no rules, so that everything is allowed. */
-    public boolean isOpen() {
+    public boolean isUnrestricted() {
         return rules.isEmpty();
     }
 
@@ -39,26 +39,26 @@ public final class AccessTable {
     }
 
     /** Returns the last change, or {@link AccessChange#NONE}. */
-    public AccessChange last() {
-        return last;
+    public AccessChange lastChange() {
+        return lastChange;
     }
 
     /** Returns whether a principal has a right on a resource name or name prefix. Does not allocate. */
     public boolean allows(
             final Principal principal, final Right right, final DirectBuffer name, final int offset, final int length) {
-        return isOpen()
+        return isUnrestricted()
                 || allows(principal.name(), right, name, offset, length)
                 || allows(AccessRule.EVERYBODY, right, name, offset, length);
     }
 
     /** Returns whether a principal is an operator, or there are no rules. */
     public boolean mayOperate(final Principal principal) {
-        return isOpen() || isOperator(principal.name());
+        return isUnrestricted() || isOperator(principal.name());
     }
 
     /** Gives the first operator every right. Does nothing if there are rules already. */
-    public void found(final String operator) {
-        if (isOpen()) {
+    public void bootstrap(final String operator) {
+        if (isUnrestricted()) {
             put(new AccessRule(operator, "", Right.ALL));
             revision++;
         }
@@ -80,15 +80,15 @@ public final class AccessTable {
      *
      * @return the refusal, or null on success
      */
-    public LeaseVerdict change(final AccessChange change, final Principal asking) {
+    public LeaseVerdict change(final AccessChange change, final Principal requester) {
         if (!change.rule().isSound()) {
             return LeaseVerdict.BAD_RULE;
         }
-        final boolean isRequestOfLast = !last.equals(AccessChange.NONE) && change.isRequest(last);
-        if (isRequestOfLast && change.equals(last)) {
+        final boolean isRequestOfLast = !lastChange.equals(AccessChange.NONE) && change.isSameRequest(lastChange);
+        if (isRequestOfLast && change.equals(lastChange)) {
             return null;
         }
-        if (!asking.isNamed() || !mayOperate(asking)) {
+        if (!requester.isNamed() || !mayOperate(requester)) {
             return LeaseVerdict.NOT_ALLOWED;
         }
         if (isRequestOfLast) {
@@ -97,7 +97,7 @@ public final class AccessTable {
         if (change.revisionExpected() != revision) {
             return LeaseVerdict.ACCESS_CHANGED;
         }
-        return make(change);
+        return apply(change);
     }
 
     /** Returns the rights of the rule with exactly this principal and prefix as a bit mask, or 0 if there is none. */
@@ -117,7 +117,7 @@ public final class AccessTable {
                     + " before=" + revision + " rules=" + rules.size());
         }
         revision = snapshotRevision;
-        last = snapshotLast;
+        lastChange = snapshotLast;
     }
 
     /**
@@ -137,7 +137,7 @@ public final class AccessTable {
         put(rule);
     }
 
-    private LeaseVerdict make(final AccessChange change) {
+    private LeaseVerdict apply(final AccessChange change) {
         final AccessRule rule = change.rule();
         final int before = rights(rule.principal(), rule.prefix());
         final int after = change.isAllowed() ? before | rule.rights() : before & ~rule.rights();
@@ -145,13 +145,13 @@ public final class AccessTable {
             return LeaseVerdict.TOO_MANY_RULES;
         }
         put(rule.with(after));
-        if (operators() == 0) {
+        if (operatorCount() == 0) {
             put(rule.with(before));
             return LeaseVerdict.LAST_OPERATOR;
         }
         if (after != before) {
             revision++;
-            last = change;
+            lastChange = change;
         }
         return null;
     }
@@ -175,7 +175,7 @@ public final class AccessTable {
         }
     }
 
-    private int operators() {
+    private int operatorCount() {
         int operators = 0;
         for (final AccessRule rule : rules) {
             operators += Right.OPERATE.isIn(rule.rights()) ? 1 : 0;

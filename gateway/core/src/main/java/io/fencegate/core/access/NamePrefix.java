@@ -30,7 +30,7 @@ public final class NamePrefix {
 
     /** Returns whether a name starts with this prefix. Does not allocate. */
     public boolean isBeginningOf(final DirectBuffer name, final int offset, final int length) {
-        return length >= bytes.length && Utf8.same(bytes, name, offset, bytes.length) == bytes.length;
+        return length >= bytes.length && Utf8.commonPrefixLength(bytes, name, offset, bytes.length) == bytes.length;
     }
 
     /** Returns whether this prefix matches every name. */

@@ -20,16 +20,16 @@ final class Prefixes {
                 .map(Entry::new)
                 .sorted((one, other) -> Arrays.compareUnsigned(one.prefix, other.prefix))
                 .toArray(Entry[]::new);
-        final List<Entry> way = new ArrayList<>();
+        final List<Entry> ancestors = new ArrayList<>();
         for (final Entry entry : entries) {
-            while (!way.isEmpty() && !way.get(way.size() - 1).isBeginningOf(entry.prefix)) {
-                way.remove(way.size() - 1);
+            while (!ancestors.isEmpty() && !ancestors.get(ancestors.size() - 1).isPrefixOf(entry.prefix)) {
+                ancestors.remove(ancestors.size() - 1);
             }
-            if (!way.isEmpty()) {
-                entry.shorter = way.get(way.size() - 1);
-                entry.rights |= entry.shorter.rights;
+            if (!ancestors.isEmpty()) {
+                entry.parent = ancestors.get(ancestors.size() - 1);
+                entry.rights |= entry.parent.rights;
             }
-            way.add(entry);
+            ancestors.add(entry);
         }
     }
 
@@ -39,15 +39,15 @@ final class Prefixes {
         int high = entries.length - 1;
         while (low <= high) {
             final int middle = (low + high) >>> 1;
-            if (entries[middle].isBehind(name, offset, length)) {
+            if (entries[middle].sortsAfter(name, offset, length)) {
                 high = middle - 1;
             } else {
                 low = middle + 1;
             }
         }
         Entry entry = high < 0 ? null : entries[high];
-        while (entry != null && !entry.isBeginningOf(name, offset, length)) {
-            entry = entry.shorter;
+        while (entry != null && !entry.isPrefixOf(name, offset, length)) {
+            entry = entry.parent;
         }
         return entry == null ? 0 : entry.rights;
     }
@@ -55,7 +55,7 @@ final class Prefixes {
     /** One rule. Its rights include those of the shorter prefixes that it starts with. */
     private static final class Entry {
         private final byte[] prefix;
-        private Entry shorter;
+        private Entry parent;
         private int rights;
 
         Entry(final AccessRule rule) {
@@ -63,17 +63,17 @@ final class Prefixes {
             rights = rule.rights();
         }
 
-        boolean isBeginningOf(final byte[] other) {
+        boolean isPrefixOf(final byte[] other) {
             return other.length >= prefix.length && Arrays.equals(prefix, 0, prefix.length, other, 0, prefix.length);
         }
 
-        boolean isBeginningOf(final DirectBuffer name, final int offset, final int length) {
-            return length >= prefix.length && Utf8.same(prefix, name, offset, prefix.length) == prefix.length;
+        boolean isPrefixOf(final DirectBuffer name, final int offset, final int length) {
+            return length >= prefix.length && Utf8.commonPrefixLength(prefix, name, offset, prefix.length) == prefix.length;
         }
 
-        boolean isBehind(final DirectBuffer name, final int offset, final int length) {
+        boolean sortsAfter(final DirectBuffer name, final int offset, final int length) {
             final int shared = Math.min(prefix.length, length);
-            final int same = Utf8.same(prefix, name, offset, shared);
+            final int same = Utf8.commonPrefixLength(prefix, name, offset, shared);
             if (same == shared) {
                 return prefix.length > length;
             }

@@ -46,20 +46,20 @@ public record Principal(String name) {
             return false;
         }
         for (int i = 0; i < text.length(); i++) {
-            if (!isPart(text.charAt(i))) {
+            if (!isNameCharacter(text.charAt(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean isPart(final char part) {
-        return part >= 'a' && part <= 'z'
-                || part >= 'A' && part <= 'Z'
-                || part >= '0' && part <= '9'
-                || part == '.'
-                || part == '_'
-                || part == '@'
-                || part == '-';
+    private static boolean isNameCharacter(final char character) {
+        return character >= 'a' && character <= 'z'
+                || character >= 'A' && character <= 'Z'
+                || character >= '0' && character <= '9'
+                || character == '.'
+                || character == '_'
+                || character == '@'
+                || character == '-';
     }
 }

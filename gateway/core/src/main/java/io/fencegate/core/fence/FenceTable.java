@@ -32,9 +32,9 @@ public interface FenceTable extends AutoCloseable {
      *
      * @param request an open whose name and token are well-formed
      * @param sealVerified whether the seal matches the grant, or no key is configured
-     * @param room whether the journal and the fence log have space for a raised fence
+     * @param hasSpace whether the journal and the fence log have space for a raised fence
      */
-    Verdict checkOpen(OpenRequest request, boolean sealVerified, boolean room);
+    Verdict checkOpen(OpenRequest request, boolean sealVerified, boolean hasSpace);
 
     /**
      * Raises a resource's fence. Lower tokens are refused from now on, and no session owns the resource until
@@ -113,9 +113,9 @@ public interface FenceTable extends AutoCloseable {
      * {@code TOO_LARGE}, {@code CORRUPT_PAYLOAD}, {@code STORAGE_FULL}, {@code ACCEPTED}.
      *
      * @param request a write whose token and sequence are positive
-     * @param room whether the journal has space for the record
+     * @param hasSpace whether the journal has space for the record
      */
-    Verdict checkWrite(long session, WriteRequest request, boolean room);
+    Verdict checkWrite(long session, WriteRequest request, boolean hasSpace);
 
     /**
      * Stores an accepted write as the resource's last record. Recovery also calls this, in journal order.

@@ -15,14 +15,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class NameIndex {
     private final long address;
-    private final long places;
+    private final long bucketCount;
     private final NameHash nameHash;
     private final FenceArena arena;
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
 
     NameIndex(final long address, final int capacity, final NameHash nameHash, final FenceArena arena) {
         this.address = address;
-        places = places(capacity);
+        bucketCount = bucketCount(capacity);
         this.nameHash = nameHash;
         this.arena = arena;
         UnsafeApi.setMemory(address, length(capacity), (byte) NO_HANDLE);
@@ -30,65 +30,65 @@ final class NameIndex {
 
     /** Returns the bytes that an index needs for {@code capacity} resources. */
     static long length(final int capacity) {
-        return places(capacity) * Integer.BYTES;
+        return bucketCount(capacity) * Integer.BYTES;
     }
 
-    private static long places(final int capacity) {
+    private static long bucketCount(final int capacity) {
         return capacity + (capacity + 1L) / 2;
     }
 
     int find(final DirectBuffer buffer, final int offset, final int length) {
-        long place = firstPlace(buffer, offset, length);
-        int handle = handleAt(place);
+        long bucket = homeBucket(buffer, offset, length);
+        int handle = handleAt(bucket);
         while (handle != NO_HANDLE && !arena.nameEquals(handle, buffer, offset, length)) {
-            place = next(place);
-            handle = handleAt(place);
+            bucket = next(bucket);
+            handle = handleAt(bucket);
         }
         return handle;
     }
 
     void add(final int handle, final DirectBuffer buffer, final int offset, final int length) {
-        long place = firstPlace(buffer, offset, length);
-        while (handleAt(place) != NO_HANDLE) {
-            place = next(place);
+        long bucket = homeBucket(buffer, offset, length);
+        while (handleAt(bucket) != NO_HANDLE) {
+            bucket = next(bucket);
         }
-        UnsafeApi.putInt(address + place * Integer.BYTES, handle);
+        UnsafeApi.putInt(address + bucket * Integer.BYTES, handle);
     }
 
     /** Removes a handle that still has its name, and closes the gap so that no search ends early. */
     void remove(final int handle) {
-        long gap = firstPlace(handle);
+        long gap = homeBucket(handle);
         while (handleAt(gap) != handle) {
             gap = next(gap);
         }
         UnsafeApi.putInt(address + gap * Integer.BYTES, NO_HANDLE);
-        for (long place = next(gap); handleAt(place) != NO_HANDLE; place = next(place)) {
-            if (distance(firstPlace(handleAt(place)), place) >= distance(gap, place)) {
-                UnsafeApi.putInt(address + gap * Integer.BYTES, handleAt(place));
-                UnsafeApi.putInt(address + place * Integer.BYTES, NO_HANDLE);
-                gap = place;
+        for (long bucket = next(gap); handleAt(bucket) != NO_HANDLE; bucket = next(bucket)) {
+            if (distance(homeBucket(handleAt(bucket)), bucket) >= distance(gap, bucket)) {
+                UnsafeApi.putInt(address + gap * Integer.BYTES, handleAt(bucket));
+                UnsafeApi.putInt(address + bucket * Integer.BYTES, NO_HANDLE);
+                gap = bucket;
             }
         }
     }
 
     private long distance(final long from, final long to) {
-        return to >= from ? to - from : to - from + places;
+        return to >= from ? to - from : to - from + bucketCount;
     }
 
-    private long firstPlace(final int handle) {
-        return firstPlace(name, 0, arena.copyName(handle, name, 0));
+    private long homeBucket(final int handle) {
+        return homeBucket(name, 0, arena.copyName(handle, name, 0));
     }
 
-    private long firstPlace(final DirectBuffer buffer, final int offset, final int length) {
+    private long homeBucket(final DirectBuffer buffer, final int offset, final int length) {
         // Multiply and shift: uniform for any bucket count, without a division.
-        return (nameHash.hash(buffer, offset, length) >>> Integer.SIZE) * places >>> Integer.SIZE;
+        return (nameHash.hash(buffer, offset, length) >>> Integer.SIZE) * bucketCount >>> Integer.SIZE;
     }
 
-    private long next(final long place) {
-        return place + 1 == places ? 0 : place + 1;
+    private long next(final long bucket) {
+        return bucket + 1 == bucketCount ? 0 : bucket + 1;
     }
 
-    private int handleAt(final long place) {
-        return UnsafeApi.getInt(address + place * Integer.BYTES);
+    private int handleAt(final long bucket) {
+        return UnsafeApi.getInt(address + bucket * Integer.BYTES);
     }
 }

@@ -73,7 +73,7 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     @Override
-    public Verdict checkOpen(final OpenRequest request, final boolean sealVerified, final boolean room) {
+    public Verdict checkOpen(final OpenRequest request, final boolean sealVerified, final boolean hasSpace) {
         if (!sealVerified) {
             return Verdict.BAD_SEAL;
         }
@@ -94,7 +94,7 @@ public final class OffHeapFenceTable implements FenceTable {
         } else if (isFullFor(request)) {
             return Verdict.TABLE_FULL;
         }
-        return room ? Verdict.OPENED : Verdict.STORAGE_FULL;
+        return hasSpace ? Verdict.OPENED : Verdict.STORAGE_FULL;
     }
 
     @Override
@@ -150,7 +150,7 @@ public final class OffHeapFenceTable implements FenceTable {
                     "cannot restore a resource that is already in the fence table: token=" + fence.token());
         }
         final int handle = grant(add(fence, size), fence);
-        rememberLast(slot(handle), lastToken, lastSequence, lastPayloadCrc, lastRecord);
+        putLastRecord(slot(handle), lastToken, lastSequence, lastPayloadCrc, lastRecord);
         UnsafeApi.putInt(slot(handle) + RUNNING_CRC_OFFSET, runningCrc);
         return handle;
     }
@@ -230,31 +230,31 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     /** {@return an empty table with the same sizes and name seed, which {@link #copyFrom} accepts} */
-    public OffHeapFenceTable newTwin() {
+    public OffHeapFenceTable newEmptyCopy() {
         return new OffHeapFenceTable(capacity, nameBytesMax(), payloadLengthMax, nameSeed);
     }
 
     /**
      * Replaces the whole content of this table.
      *
-     * @param twin the table to copy; one of the two came from the other's {@link #newTwin()}
+     * @param source the table to copy; one of the two came from the other's {@link #newEmptyCopy()}
      */
-    public void copyFrom(final OffHeapFenceTable twin) {
-        final boolean isTwin =
-                capacity == twin.capacity && nameBytesMax() == twin.nameBytesMax() && nameSeed == twin.nameSeed;
-        if (!isTwin || isClosed || twin.isClosed) {
+    public void copyFrom(final OffHeapFenceTable source) {
+        final boolean hasSameLayout =
+                capacity == source.capacity && nameBytesMax() == source.nameBytesMax() && nameSeed == source.nameSeed;
+        if (!hasSameLayout || isClosed || source.isClosed) {
             throw new IllegalStateException("only an open table with the same layout can be copied");
         }
-        region.copyFrom(twin.region);
-        arena.onCopied(twin.arena);
-        isOpened = twin.isOpened;
-        size = twin.size;
-        floor = twin.floor;
-        reclaimedToken = twin.reclaimedToken;
-        vacantFirst = twin.vacantFirst;
+        region.copyFrom(source.region);
+        arena.onCopied(source.arena);
+        isOpened = source.isOpened;
+        size = source.size;
+        floor = source.floor;
+        reclaimedToken = source.reclaimedToken;
+        vacantFirst = source.vacantFirst;
     }
 
-    private static void rememberLast(
+    private static void putLastRecord(
             final long slot, final long token, final long sequence, final int payloadCrc, final RecordRef record) {
         UnsafeApi.putLong(slot + LAST_TOKEN_OFFSET, token);
         UnsafeApi.putLong(slot + LAST_SEQUENCE_OFFSET, sequence);
@@ -304,7 +304,7 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     @Override
-    public Verdict checkWrite(final long session, final WriteRequest request, final boolean room) {
+    public Verdict checkWrite(final long session, final WriteRequest request, final boolean hasSpace) {
         final int handle = request.handle();
         if (handle < 0 || handle >= size) {
             return Verdict.UNKNOWN_RESOURCE;
@@ -323,13 +323,13 @@ public final class OffHeapFenceTable implements FenceTable {
         }
         final long sequenceLast = sequenceLastAt(slot);
         if (request.sequence() <= sequenceLast) {
-            return isAnotherPayload(slot, request, sequenceLast) ? Verdict.PAYLOAD_MISMATCH : Verdict.DUPLICATE;
+            return isPayloadMismatch(slot, request, sequenceLast) ? Verdict.PAYLOAD_MISMATCH : Verdict.DUPLICATE;
         }
         // Not sequence > sequenceLast + 1, which overflows after the highest sequence.
         if (request.sequence() - sequenceLast > 1) {
             return Verdict.SEQUENCE_GAP;
         }
-        return checkPayload(request, room);
+        return checkPayload(request, hasSpace);
     }
 
     @Override
@@ -344,7 +344,7 @@ public final class OffHeapFenceTable implements FenceTable {
                             + token + " fence=" + fence + " sequence=" + sequence + " sequenceLast=" + sequenceLast);
         }
         final int runningCrc = UnsafeApi.getInt(slot + RUNNING_CRC_OFFSET);
-        rememberLast(slot, token, sequence, payloadCrc, record);
+        putLastRecord(slot, token, sequence, payloadCrc, record);
         UnsafeApi.putInt(slot + RUNNING_CRC_OFFSET, PayloadCrc.fold(runningCrc, payloadCrc));
     }
 
@@ -381,7 +381,7 @@ public final class OffHeapFenceTable implements FenceTable {
 
     /** Returns the off-heap memory that this table allocated, in bytes. */
     public long memoryLength() {
-        return region.lengthTaken();
+        return region.allocatedLength();
     }
 
     @Override
@@ -505,7 +505,7 @@ public final class OffHeapFenceTable implements FenceTable {
         return size == capacity && vacantFirst == NO_HANDLE || !arena.hasRoom(request.nameLength());
     }
 
-    private Verdict checkPayload(final WriteRequest request, final boolean room) {
+    private Verdict checkPayload(final WriteRequest request, final boolean hasSpace) {
         final int length = request.payloadLength();
         if (length > payloadLengthMax) {
             return Verdict.TOO_LARGE;
@@ -514,17 +514,17 @@ public final class OffHeapFenceTable implements FenceTable {
                 && !request.isDeletion()) {
             return Verdict.CORRUPT_PAYLOAD;
         }
-        return room ? Verdict.ACCEPTED : Verdict.STORAGE_FULL;
+        return hasSpace ? Verdict.ACCEPTED : Verdict.STORAGE_FULL;
     }
 
-    private static boolean isAnotherPayload(final long slot, final WriteRequest request, final long sequenceLast) {
+    private static boolean isPayloadMismatch(final long slot, final WriteRequest request, final long sequenceLast) {
         return request.sequence() == sequenceLast
                 && request.payloadCrc() != UnsafeApi.getInt(slot + LAST_PAYLOAD_CRC_OFFSET);
     }
 
     private static long sequenceLastAt(final long slot) {
-        final boolean isOfFence = UnsafeApi.getLong(slot + LAST_TOKEN_OFFSET) == UnsafeApi.getLong(slot + TOKEN_OFFSET);
-        return isOfFence ? UnsafeApi.getLong(slot + LAST_SEQUENCE_OFFSET) : 0;
+        final boolean isUnderFence = UnsafeApi.getLong(slot + LAST_TOKEN_OFFSET) == UnsafeApi.getLong(slot + TOKEN_OFFSET);
+        return isUnderFence ? UnsafeApi.getLong(slot + LAST_SEQUENCE_OFFSET) : 0;
     }
 
     private long slot(final int handle) {

@@ -34,7 +34,7 @@ final class OffHeapRegion implements AutoCloseable {
     }
 
     /** Returns the allocated bytes, including the padding for alignment. */
-    long lengthTaken() {
+    long allocatedLength() {
         return length + ALIGNMENT;
     }
 

@@ -91,8 +91,8 @@ public enum LeaseLimit {
                 return "limit out of range: " + limit.label + "=" + value + " min=1 max=" + limit.max;
             }
         }
-        final String flaw = flaw(WAITERS_PER_RESOURCE, WAITERS, values);
-        return flaw == null ? flaw(WATCHES_PER_SESSION, WATCHES, values) : flaw;
+        final String error = flaw(WAITERS_PER_RESOURCE, WAITERS, values);
+        return error == null ? flaw(WATCHES_PER_SESSION, WATCHES, values) : error;
     }
 
     private static String flaw(final LeaseLimit part, final LeaseLimit whole, final ToLongFunction<LeaseLimit> values) {

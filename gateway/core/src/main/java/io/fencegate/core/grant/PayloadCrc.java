@@ -32,7 +32,7 @@ public final class PayloadCrc {
         }
     }
 
-    private final CRC32C ofArrays = new CRC32C();
+    private final CRC32C heapCrc = new CRC32C();
 
     /** Creates a calculator for use by one thread. */
     public PayloadCrc() {}
@@ -55,9 +55,9 @@ public final class PayloadCrc {
         if (array == null) {
             return Crc32c.INSTANCE.compute(buffer.addressOffset(), offset, length);
         }
-        ofArrays.reset();
-        ofArrays.update(array, buffer.wrapAdjustment() + offset, length);
-        return (int) ofArrays.getValue();
+        heapCrc.reset();
+        heapCrc.update(array, buffer.wrapAdjustment() + offset, length);
+        return (int) heapCrc.getValue();
     }
 
     /**

@@ -92,7 +92,7 @@ public final class Sealer {
      */
     public long seal(
             final long token, final long clientId, final DirectBuffer name, final int offset, final int length) {
-        return first(SealKey.DOMAIN_SEAL, token, clientId, name, offset, length);
+        return macWithFirstKey(SealKey.DOMAIN_SEAL, token, clientId, name, offset, length);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class Sealer {
      */
     public long proof(
             final long token, final long clientId, final DirectBuffer name, final int offset, final int length) {
-        return first(SealKey.DOMAIN_PROOF, token, clientId, name, offset, length);
+        return macWithFirstKey(SealKey.DOMAIN_PROOF, token, clientId, name, offset, length);
     }
 
     /**
@@ -192,7 +192,7 @@ public final class Sealer {
         return live.length > 0 && mac == change(live[0], action, fingerprint, revision);
     }
 
-    private long first(
+    private long macWithFirstKey(
             final byte domain,
             final long token,
             final long clientId,

@@ -44,8 +44,8 @@ public final class Ticket {
         text.append('.').append(HEX.toHexDigits(grant.clientId()));
         text.append('.').append(grant.ttlMs());
         text.append('.').append(HEX.toHexDigits(grant.seal()));
-        final int check = check(text, text.length());
-        return text.append('.').append(HEX.toHexDigits(check)).toString();
+        final int checksum = checksum(text, text.length());
+        return text.append('.').append(HEX.toHexDigits(checksum)).toString();
     }
 
     /**
@@ -67,7 +67,7 @@ public final class Ticket {
                     "the ticket is truncated or altered: fields=" + fields.length + " expected=" + FIELDS);
         }
         final int bodyLength = text.length() - fields[FIELDS - 1].length() - 1;
-        if (!HEX.toHexDigits(check(text, bodyLength)).equals(fields[FIELDS - 1])) {
+        if (!HEX.toHexDigits(checksum(text, bodyLength)).equals(fields[FIELDS - 1])) {
             throw new TicketException("the ticket is truncated or altered: its checksum does not match");
         }
         final Grant grant = grantOf(fields);
@@ -158,7 +158,7 @@ public final class Ticket {
         return b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b >= '0' && b <= '9' || UNESCAPED.indexOf(b) >= 0;
     }
 
-    private static int check(final CharSequence text, final int length) {
+    private static int checksum(final CharSequence text, final int length) {
         final CRC32C crc = new CRC32C();
         for (int i = 0; i < length; i++) {
             crc.update(text.charAt(i));

@@ -27,13 +27,13 @@ import java.util.function.Consumer;
  */
 final class AnswerCache {
     /** The most responses that one new response evicts. It bounds a command's work after a limit was lowered. */
-    private static final int FORGOTTEN_PER_ANSWER = 2;
+    private static final int EVICTIONS_PER_RESPONSE = 2;
 
-    /** Above this total, about 100 MB of memory, each client keeps only {@link #ANSWERS_LEAST} responses. */
-    private static final int ANSWERS_MAX = 1 << 18;
+    /** Above this total, about 100 MB of memory, each client keeps only {@link #RESPONSES_PER_CLIENT_MIN} responses. */
+    private static final int RESPONSES_MAX = 1 << 18;
 
     /** More than a client has in flight if it sends its commands one after another. */
-    private static final int ANSWERS_LEAST = 16;
+    private static final int RESPONSES_PER_CLIENT_MIN = 16;
 
     private final Chain<Client> busy = new Chain<>();
     private final Chain<Client> idle = new Chain<>();
@@ -41,7 +41,7 @@ final class AnswerCache {
     private final Chain<Request> requestsFree = new Chain<>();
     private final LiveLimits limits;
     private final ClientIndex<Client> clients = new ClientIndex<>();
-    private int answers;
+    private int responseCount;
 
     AnswerCache(final LiveLimits limits) {
         this.limits = limits;
@@ -53,52 +53,52 @@ final class AnswerCache {
 
     /** Adds a new client, or returns null if the client limit is reached. */
     Client admit(final LeaseCommand command, final long logTimeMs) {
-        final int clientsMax = limits.now().clients();
-        if (clients.size() >= clientsMax && (!forgetOne(logTimeMs) || clients.size() >= clientsMax)) {
+        final int clientsMax = limits.current().clients();
+        if (clients.size() >= clientsMax && (!evictOneClient(logTimeMs) || clients.size() >= clientsMax)) {
             return null;
         }
-        final long forgottenHighest = command.requestId() - limits.now().answersPerClient();
-        return add(command.clientId(), command.principal(), forgottenHighest, false, logTimeMs);
+        final long evictedHighest = command.requestId() - limits.current().answersPerClient();
+        return add(command.clientId(), command.principal(), evictedHighest, false, logTimeMs);
     }
 
     /** Adds a client with the given state, without checking the limit. */
     Client add(
             final long clientId,
             final Principal principal,
-            final long forgottenHighest,
+            final long evictedHighest,
             final boolean isBusy,
             final long idleSinceMs) {
         final Client free = clientsFree.poll();
-        final Client client = (free == null ? new Client() : free).of(clientId, principal, forgottenHighest);
-        clients.add(clientId, client, limits.now().clients());
-        list(client, isBusy, idleSinceMs);
+        final Client client = (free == null ? new Client() : free).init(clientId, principal, evictedHighest);
+        clients.add(clientId, client, limits.current().clients());
+        link(client, isBusy, idleSinceMs);
         return client;
     }
 
-    Request remember(final Client client, final CommandKind kind, final LeaseCommand command, final Name name) {
+    Request addRequest(final Client client, final CommandKind kind, final LeaseCommand command, final Name name) {
         final Request free = requestsFree.poll();
-        final Request request = (free == null ? new Request() : free).of(client, kind, command, name);
+        final Request request = (free == null ? new Request() : free).init(client, kind, command, name);
         client.add(request);
         return request;
     }
 
     /** Caches a request that has its final response, and evicts its client's oldest ones above the limit. */
-    void answered(final Request request) {
+    void onResponded(final Request request) {
         final Client client = request.client();
-        client.answered(request);
-        answers++;
-        final int limit = limits.now().answersPerClient();
-        final int kept = answers > ANSWERS_MAX ? Math.min(ANSWERS_LEAST, limit) : limit;
-        for (int i = 0; i < FORGOTTEN_PER_ANSWER && client.answers() > kept; i++) {
-            requestsFree.push(client.forgetOldest());
-            answers--;
+        client.onResponded(request);
+        responseCount++;
+        final int limit = limits.current().answersPerClient();
+        final int kept = responseCount > RESPONSES_MAX ? Math.min(RESPONSES_PER_CLIENT_MIN, limit) : limit;
+        for (int i = 0; i < EVICTIONS_PER_RESPONSE && client.responseCount() > kept; i++) {
+            requestsFree.push(client.evictOldest());
+            responseCount--;
         }
     }
 
     /** Caches a response from a snapshot, ignoring the limits. */
     void restore(final Request request) {
-        request.client().answered(request);
-        answers++;
+        request.client().onResponded(request);
+        responseCount++;
     }
 
     /** Moves a client to the right list after a command, or after its leases or waits have changed. */
@@ -111,20 +111,20 @@ final class AnswerCache {
         } else {
             idle.remove(client);
         }
-        list(client, client.isBusy(), logTimeMs);
+        link(client, client.isBusy(), logTimeMs);
     }
 
     /** Evicts the client that has been idle the longest, if it has expired. Returns whether it did. */
-    boolean forgetOne(final long logTimeMs) {
-        final Client silent = idle.first();
-        if (silent == null || logTimeMs - silent.idleSinceMs() < limits.now().answersKeptMs()) {
+    boolean evictOneClient(final long logTimeMs) {
+        final Client oldest = idle.first();
+        if (oldest == null || logTimeMs - oldest.idleSinceMs() < limits.current().answersKeptMs()) {
             return false;
         }
-        idle.remove(silent);
-        clients.remove(silent.id());
-        answers -= silent.answers();
-        silent.end(requestsFree);
-        clientsFree.push(silent);
+        idle.remove(oldest);
+        clients.remove(oldest.id());
+        responseCount -= oldest.responseCount();
+        oldest.clear(requestsFree);
+        clientsFree.push(oldest);
         return true;
     }
 
@@ -147,7 +147,7 @@ final class AnswerCache {
         visit(idle, visitor);
     }
 
-    private void list(final Client client, final boolean isBusy, final long idleSinceMs) {
+    private void link(final Client client, final boolean isBusy, final long idleSinceMs) {
         client.listedAsBusy(isBusy);
         client.idleSinceMs(idleSinceMs);
         (isBusy ? busy : idle).append(client);
@@ -159,19 +159,19 @@ final class AnswerCache {
             visitor.onClient(
                     client.id(),
                     client.principal(),
-                    client.forgottenHighest(),
+                    client.evictedHighest(),
                     client.isListedAsBusy(),
                     client.idleSinceMs());
             client.ended().visit(visitor);
-            for (Request request = client.firstAnswered(); request != null; request = request.next()) {
-                request.describe(command);
-                visitor.onAnswer(
+            for (Request request = client.firstResponded(); request != null; request = request.next()) {
+                request.copyTo(command);
+                visitor.onResponse(
                         request.kind(),
                         command,
                         request.verdict(),
-                        request.answerHolder(),
-                        request.answerToken(),
-                        request.answerTtlMs(),
+                        request.responseHolder(),
+                        request.responseToken(),
+                        request.responseTtlMs(),
                         request.deadlineMs(),
                         request.end());
             }

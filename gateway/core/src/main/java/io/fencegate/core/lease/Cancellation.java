@@ -14,7 +14,7 @@ import io.fencegate.core.lease.order.NameOrder;
 final class Cancellation {
     private final AnswerCache cache;
     private final Succession leases;
-    private final LeaseCommand unheard = new LeaseCommand();
+    private final LeaseCommand placeholder = new LeaseCommand();
 
     Cancellation(final AnswerCache cache, final Succession leases) {
         this.cache = cache;
@@ -26,9 +26,9 @@ final class Cancellation {
         final Client client = cancel.client();
         final Request acquire = client.find(cancel.waitRequestId());
         if (acquire == null) {
-            return Client.isBehind(cancel.waitRequestId(), cancel.id())
-                    && !client.hasForgotten(cancel.waitRequestId())
-                    && cancelUnheard(cancel, lease, logTimeMs);
+            return Client.precedes(cancel.waitRequestId(), cancel.id())
+                    && !client.hasEvicted(cancel.waitRequestId())
+                    && cancelBeforeArrival(cancel, lease, logTimeMs);
         }
         if (acquire.kind() != CommandKind.ACQUIRE || NameOrder.compare(acquire.name(), cancel.name()) != 0) {
             return false;
@@ -38,10 +38,10 @@ final class Cancellation {
                 : acquire.verdict() == LeaseVerdict.WAIT_CANCELLED;
     }
 
-    private boolean cancelUnheard(final Request cancel, final Lease lease, final long logTimeMs) {
-        unheard.from(cancel.client().id(), cancel.waitRequestId());
-        final Request acquire = cache.remember(cancel.client(), CommandKind.ACQUIRE, unheard, cancel.name());
-        leases.conclude(acquire, LeaseVerdict.WAIT_CANCELLED, lease, logTimeMs);
+    private boolean cancelBeforeArrival(final Request cancel, final Lease lease, final long logTimeMs) {
+        placeholder.from(cancel.client().id(), cancel.waitRequestId());
+        final Request acquire = cache.addRequest(cancel.client(), CommandKind.ACQUIRE, placeholder, cancel.name());
+        leases.respond(acquire, LeaseVerdict.WAIT_CANCELLED, lease, logTimeMs);
         return true;
     }
 }

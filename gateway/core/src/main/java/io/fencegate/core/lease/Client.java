@@ -21,31 +21,31 @@ final class Client extends Chain.Link<Client> {
     private static final int CAPACITY_KEPT = 4096;
 
     private final Long2ObjectHashMap<Request> requests = new Long2ObjectHashMap<>();
-    private final Chain<Request> answered = new Chain<>();
+    private final Chain<Request> responded = new Chain<>();
     private final EndedLeases ended = new EndedLeases();
     private Principal principal;
     private Label label;
     private long id;
-    private long forgottenHighest;
+    private long evictedHighest;
     private long idleSinceMs;
     private boolean listedAsBusy;
     private int leases;
     private int waits;
 
     /** Initializes this entry for a client without leases or waits. */
-    Client of(final long id, final Principal principal, final long forgottenHighest) {
+    Client init(final long id, final Principal principal, final long evictedHighest) {
         this.id = id;
         this.principal = principal;
         this.label = Label.NONE;
-        this.forgottenHighest = forgottenHighest;
+        this.evictedHighest = evictedHighest;
         return this;
     }
 
     /** Clears this entry, and moves its requests to the free list. */
-    void end(final Chain<Request> requestsFree) {
+    void clear(final Chain<Request> requestsFree) {
         requests.clear();
         shrink();
-        requestsFree.appendAll(answered);
+        requestsFree.appendAll(responded);
         ended.clear();
     }
 
@@ -69,10 +69,10 @@ final class Client extends Chain.Link<Client> {
         return requests.get(requestId);
     }
 
-    boolean hasForgotten(final long requestId) {
+    boolean hasEvicted(final long requestId) {
         // Subtract instead of comparing, because request IDs start at random and may wrap around.
-        final long behind = forgottenHighest - requestId;
-        return behind >= 0 && behind < REQUESTS_OF_PROCESS_MAX;
+        final long distance = evictedHighest - requestId;
+        return distance >= 0 && distance < REQUESTS_OF_PROCESS_MAX;
     }
 
     void add(final Request request) {
@@ -80,22 +80,22 @@ final class Client extends Chain.Link<Client> {
     }
 
     /** Appends a request that has its final response. */
-    void answered(final Request request) {
-        answered.append(request);
+    void onResponded(final Request request) {
+        responded.append(request);
     }
 
     /** Returns the number of cached responses. */
-    int answers() {
-        return answered.size();
+    int responseCount() {
+        return responded.size();
     }
 
     /** Evicts and returns the request with the oldest response. */
-    Request forgetOldest() {
-        final Request oldest = answered.poll();
+    Request evictOldest() {
+        final Request oldest = responded.poll();
         requests.remove(oldest.id());
         shrink();
-        if (!hasForgotten(oldest.id())) {
-            forgottenHighest = oldest.id();
+        if (!hasEvicted(oldest.id())) {
+            evictedHighest = oldest.id();
         }
         return oldest;
     }
@@ -108,22 +108,22 @@ final class Client extends Chain.Link<Client> {
     }
 
     /** Returns whether a request ID is just below another, so that the same process may have sent it earlier. */
-    static boolean isBehind(final long requestId, final long other) {
-        final long behind = other - requestId;
-        return behind > 0 && behind < REQUESTS_OF_PROCESS_MAX;
+    static boolean precedes(final long requestId, final long other) {
+        final long distance = other - requestId;
+        return distance > 0 && distance < REQUESTS_OF_PROCESS_MAX;
     }
 
-    Request firstAnswered() {
-        return answered.first();
+    Request firstResponded() {
+        return responded.first();
     }
 
     /** Returns the request with the newest response, or null. */
-    Request lastAnswered() {
-        return answered.last();
+    Request lastResponded() {
+        return responded.last();
     }
 
-    long forgottenHighest() {
-        return forgottenHighest;
+    long evictedHighest() {
+        return evictedHighest;
     }
 
     void idleSinceMs(final long idleSinceMs) {
@@ -150,7 +150,7 @@ final class Client extends Chain.Link<Client> {
         return waits > 0;
     }
 
-    void leaseBegan() {
+    void leaseStarted() {
         leases++;
     }
 
@@ -163,7 +163,7 @@ final class Client extends Chain.Link<Client> {
         return ended;
     }
 
-    void waitBegan() {
+    void waitStarted() {
         waits++;
     }
 

@@ -17,12 +17,12 @@ import org.agrona.DirectBuffer;
 final class Flaws {
     private Flaws() {}
 
-    static LeaseVerdict of(final CommandKind kind, final LeaseCommand command, final AccessTable access) {
+    static LeaseVerdict validate(final CommandKind kind, final LeaseCommand command, final AccessTable access) {
         if (kind != CommandKind.SET_FLOOR && !isName(command)) {
             return LeaseVerdict.BAD_NAME;
         }
-        final boolean isOfFloor = kind == CommandKind.SET_FLOOR || kind == CommandKind.RAISE_FLOOR;
-        if (isOfFloor && !Token.isValid(command.token())) {
+        final boolean isFloorCommand = kind == CommandKind.SET_FLOOR || kind == CommandKind.RAISE_FLOOR;
+        if (isFloorCommand && !Token.isValid(command.token())) {
             return LeaseVerdict.MALFORMED;
         }
         final long ttlMs = command.ttlMs();
@@ -34,18 +34,18 @@ final class Flaws {
         if (kind == CommandKind.ACQUIRE && (waitMs < 0 || waitMs > LeaseLimits.WAIT_MAX_MS)) {
             return LeaseVerdict.WAIT_OUT_OF_RANGE;
         }
-        return ofAsking(kind.right(), command, access);
+        return authorize(kind.right(), command, access);
     }
 
-    static LeaseVerdict ofDescribe(final LeaseCommand command, final AccessTable access) {
-        return isName(command) ? ofAsking(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
+    static LeaseVerdict validateDescribe(final LeaseCommand command, final AccessTable access) {
+        return isName(command) ? authorize(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
     }
 
-    static LeaseVerdict ofWatch(final LeaseCommand command, final AccessTable access) {
-        return isPrefix(command) ? ofAsking(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
+    static LeaseVerdict validateWatch(final LeaseCommand command, final AccessTable access) {
+        return isPrefix(command) ? authorize(Right.WATCH, command, access) : LeaseVerdict.BAD_NAME;
     }
 
-    private static LeaseVerdict ofAsking(final Right right, final LeaseCommand command, final AccessTable access) {
+    private static LeaseVerdict authorize(final Right right, final LeaseCommand command, final AccessTable access) {
         final boolean isAllowed = right == Right.OPERATE
                 ? access.mayOperate(command.principal())
                 : access.allows(

@@ -21,19 +21,19 @@ final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
     private int slot;
 
     /** Initializes this entry for a resource. */
-    Lease of(final Name name) {
-        this.name = name.hold();
+    Lease init(final Name name) {
+        this.name = name.retain();
         return this;
     }
 
     /** Clears this entry before it returns to the pool. */
-    void end() {
-        name.letGo();
+    void clear() {
+        name.release();
         name = null;
         holder = null;
     }
 
-    void begin(final Client holder, final long token, final long ttlMs, final long deadlineMs) {
+    void start(final Client holder, final long token, final long ttlMs, final long deadlineMs) {
         this.holder = holder;
         this.token = token;
         this.ttlMs = ttlMs;
@@ -45,12 +45,12 @@ final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
      *
      * @return whether the deadline moved
      */
-    boolean prolong(final long ttlMs, final long runMs, final long logTimeMs) {
-        if (logTimeMs + runMs <= deadlineMs) {
+    boolean extend(final long ttlMs, final long durationMs, final long logTimeMs) {
+        if (logTimeMs + durationMs <= deadlineMs) {
             return false;
         }
         this.ttlMs = ttlMs;
-        deadlineMs = logTimeMs + runMs;
+        deadlineMs = logTimeMs + durationMs;
         return true;
     }
 
@@ -59,12 +59,12 @@ final class Lease extends NameTree.Node<Lease> implements ExpiryQueue.Entry {
     }
 
     /** Returns a wait's position in the queue, from 1. */
-    int place(final Request wait) {
-        int place = 1;
+    int queuePosition(final Request wait) {
+        int position = 1;
         for (Request ahead = queue.first(); ahead != wait; ahead = ahead.next()) {
-            place++;
+            position++;
         }
-        return place;
+        return position;
     }
 
     @Override

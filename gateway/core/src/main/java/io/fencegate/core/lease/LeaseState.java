@@ -35,7 +35,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
         visitLimits(visitor);
         visitRules(visitor);
         table.cache().visit(visitor);
-        table.succession().visit(visitor);
+        table.activeLeases().visit(visitor);
         visitWatches(visitor);
     }
 
@@ -57,14 +57,14 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
     private void visitLimits(final LeaseStateVisitor visitor) {
         final LiveLimits limits = table.limits();
         if (limits.revision() > 0) {
-            visitor.onLimits(limits.now(), limits.revision(), limits.lastClientId(), limits.lastRequestId());
+            visitor.onLimits(limits.current(), limits.revision(), limits.lastClientId(), limits.lastRequestId());
         }
     }
 
     private void visitRules(final LeaseStateVisitor visitor) {
         final AccessTable access = table.access();
-        if (!access.isOpen()) {
-            visitor.onAccess(access.revision(), access.last());
+        if (!access.isUnrestricted()) {
+            visitor.onAccess(access.revision(), access.lastChange());
             access.rules().forEach(visitor::onRule);
         }
     }
@@ -98,7 +98,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
             limits = state.table.limits();
             access = state.table.access();
             cache = state.table.cache();
-            leases = state.table.succession();
+            leases = state.table.activeLeases();
             watches = state.table.watchTable();
             names = state.table.names();
         }
@@ -120,9 +120,9 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
 
         @Override
         public void onLimits(
-                final LeaseLimits told, final long revision, final long lastClientId, final long lastRequestId) {
+                final LeaseLimits restored, final long revision, final long lastClientId, final long lastRequestId) {
             check(cache.size() == 0, "limits appear after clients", revision);
-            limits.restore(told, revision, lastClientId, lastRequestId);
+            limits.restore(restored, revision, lastClientId, lastRequestId);
         }
 
         @Override
@@ -139,11 +139,11 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
         public void onClient(
                 final long clientId,
                 final Principal principal,
-                final long forgottenHighest,
+                final long evictedHighest,
                 final boolean busy,
                 final long idleSinceMs) {
             check(cache.find(clientId) == null, "duplicate client", clientId);
-            client = cache.add(clientId, principal, forgottenHighest, busy, idleSinceMs);
+            client = cache.add(clientId, principal, evictedHighest, busy, idleSinceMs);
         }
 
         @Override
@@ -154,7 +154,7 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
         }
 
         @Override
-        public void onAnswer(
+        public void onResponse(
                 final CommandKind kind,
                 final LeaseCommand command,
                 final LeaseVerdict verdict,
@@ -173,11 +173,11 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
                     command.requestId());
             check(verdict != LeaseVerdict.QUEUED, "waiter stored as a response", command.requestId());
             final Name name = nameOf(client, command.nameBuffer(), command.nameOffset(), command.nameLength());
-            final Request request = remember(client, kind, command, name);
-            request.answer(verdict)
+            final Request request = addRequest(client, kind, command, name);
+            request.setResponse(verdict)
                     .withLease(holder, token)
-                    .until(ttlMs, deadlineMs)
-                    .lostBy(end);
+                    .withDeadline(ttlMs, deadlineMs)
+                    .withEnd(end);
             cache.restore(request);
         }
 
@@ -190,10 +190,10 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
                 final DirectBuffer name,
                 final int offset,
                 final int length) {
-            final Client owner = busy(holder);
+            final Client owner = busyClient(holder);
             lease = leases.newLease(nameOf(owner, name, offset, length));
             check(leases.find(lease.name()) == null, "duplicate lease", token);
-            lease.begin(owner, token, ttlMs, deadlineMs);
+            lease.start(owner, token, ttlMs, deadlineMs);
             leases.add(lease);
         }
 
@@ -203,8 +203,8 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
                     lease != null && NameOrder.isSame(lease.name(), acquire),
                     "waiter without its lease",
                     acquire.requestId());
-            final Client waiter = busy(acquire.clientId());
-            leases.add(remember(waiter, CommandKind.ACQUIRE, acquire, lease.name()), lease, deadlineMs, order);
+            final Client waiter = busyClient(acquire.clientId());
+            leases.add(addRequest(waiter, CommandKind.ACQUIRE, acquire, lease.name()), lease, deadlineMs, order);
         }
 
         @Override
@@ -212,29 +212,29 @@ public record LeaseState(LogClock clock, TokenSequence tokens, LeaseTable table)
             watches.restore(number, command, sessionId);
         }
 
-        private Request remember(
+        private Request addRequest(
                 final Client owner, final CommandKind kind, final LeaseCommand command, final Name name) {
             check(owner.find(command.requestId()) == null, "duplicate request", command.requestId());
-            return cache.remember(owner, kind, command, name);
+            return cache.addRequest(owner, kind, command, name);
         }
 
         /** A client's consecutive responses mostly concern one resource, so they share one copy of its name. */
         private Name nameOf(final Client owner, final DirectBuffer buffer, final int offset, final int length) {
-            final Request before = owner.lastAnswered();
+            final Request before = owner.lastResponded();
             return before != null && NameOrder.isSame(before.name(), buffer, offset, length)
                     ? before.name()
                     : names.copy(buffer, offset, length);
         }
 
-        private Client busy(final long clientId) {
+        private Client busyClient(final long clientId) {
             final Client found = cache.find(clientId);
             check(found != null && found.isListedAsBusy(), "holder or waiter is not an active client", clientId);
             return found;
         }
 
-        private static void check(final boolean holds, final String flaw, final long value) {
-            if (!holds) {
-                throw new IllegalStateException("the snapshot is inconsistent: " + flaw + ": " + value);
+        private static void check(final boolean condition, final String problem, final long value) {
+            if (!condition) {
+                throw new IllegalStateException("the snapshot is inconsistent: " + problem + ": " + value);
             }
         }
     }

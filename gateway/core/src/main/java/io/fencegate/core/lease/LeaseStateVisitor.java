@@ -78,11 +78,11 @@ public interface LeaseStateVisitor {
     /**
      * A client.
      *
-     * @param forgottenHighest the highest evicted request ID; requests up to it are not run again
+     * @param evictedHighest the highest evicted request ID; requests up to it are not run again
      * @param busy whether the client holds a lease or waits
      * @param idleSinceMs when it became idle; meaningless while it is busy
      */
-    void onClient(long clientId, Principal principal, long forgottenHighest, boolean busy, long idleSinceMs);
+    void onClient(long clientId, Principal principal, long evictedHighest, boolean busy, long idleSinceMs);
 
     /** How a lease of the preceding client ended. The oldest comes first. */
     void onEnded(long token, LeaseEnd end);
@@ -93,7 +93,7 @@ public interface LeaseStateVisitor {
      * @param verdict any verdict but {@code QUEUED}
      * @param deadlineMs the deadline of the lease that the response reports
      */
-    void onAnswer(
+    void onResponse(
             CommandKind kind,
             LeaseCommand command,
             LeaseVerdict verdict,

@@ -46,7 +46,7 @@ import org.agrona.DirectBuffer;
  */
 public final class LeaseTable {
     private final LiveLimits limits;
-    private final LeaseAnswers answers;
+    private final LeaseAnswers responses;
     private final AccessTable access = new AccessTable();
     private final AnswerCache cache;
     private final Holders holders;
@@ -57,8 +57,8 @@ public final class LeaseTable {
 
     /** Creates an empty table that treats every waiter as connected. */
     public LeaseTable(
-            final LiveLimits limits, final TokenSequence tokens, final LeaseAnswers answers, final LeaseEvents events) {
-        this(limits, tokens, answers, events, clientId -> true);
+            final LiveLimits limits, final TokenSequence tokens, final LeaseAnswers responses, final LeaseEvents events) {
+        this(limits, tokens, responses, events, clientId -> true);
     }
 
     /**
@@ -67,22 +67,22 @@ public final class LeaseTable {
      *
      * @param limits the table's limits, which may change
      * @param tokens the source of tokens, which nothing else may draw from
-     * @param answers receives the responses
+     * @param responses receives the responses
      * @param events receives the events for watches
      * @param isConnected tests a client ID; the result must depend only on the log
      */
     public LeaseTable(
             final LiveLimits limits,
             final TokenSequence tokens,
-            final LeaseAnswers answers,
+            final LeaseAnswers responses,
             final LeaseEvents events,
             final LongPredicate isConnected) {
         this.limits = limits;
-        this.answers = answers;
+        this.responses = responses;
         cache = new AnswerCache(limits);
         holders = new Holders(cache);
         watches = new WatchTable(limits, events);
-        leases = new Succession(tokens, access, cache, watches, answers, isConnected);
+        leases = new Succession(tokens, access, cache, watches, responses, isConnected);
         cancellation = new Cancellation(cache, leases);
     }
 
@@ -102,21 +102,21 @@ public final class LeaseTable {
         if (client == null) {
             return;
         }
-        final Lease lease = leases.live(command, logTimeMs);
-        final Request request = cache.remember(client, CommandKind.ACQUIRE, command, nameOf(command, lease));
-        if (lease == null && leases.leases() >= limits.now().leases()) {
-            leases.conclude(request, LeaseVerdict.TOO_MANY_LEASES, null, logTimeMs);
+        final Lease lease = leases.findLive(command, logTimeMs);
+        final Request request = cache.addRequest(client, CommandKind.ACQUIRE, command, nameOf(command, lease));
+        if (lease == null && leases.leases() >= limits.current().leases()) {
+            leases.respond(request, LeaseVerdict.TOO_MANY_LEASES, null, logTimeMs);
         } else if (lease == null) {
             leases.grant(request, logTimeMs);
         } else if (lease.holder() == client) {
-            leases.prolong(lease, command.ttlMs(), logTimeMs);
-            leases.conclude(request, LeaseVerdict.GRANTED, lease, logTimeMs);
+            leases.extend(lease, command.ttlMs(), logTimeMs);
+            leases.respond(request, LeaseVerdict.GRANTED, lease, logTimeMs);
         } else if (command.waitMs() == 0) {
-            leases.conclude(request, LeaseVerdict.DENIED, lease, logTimeMs);
-        } else if (lease.queue().size() >= limits.now().waitersPerResource()) {
-            leases.conclude(request, LeaseVerdict.TOO_MANY_WAITERS_FOR_RESOURCE, lease, logTimeMs);
-        } else if (leases.waits() >= limits.now().waiters()) {
-            leases.conclude(request, LeaseVerdict.TOO_MANY_WAITERS, lease, logTimeMs);
+            leases.respond(request, LeaseVerdict.DENIED, lease, logTimeMs);
+        } else if (lease.queue().size() >= limits.current().waitersPerResource()) {
+            leases.respond(request, LeaseVerdict.TOO_MANY_WAITERS_FOR_RESOURCE, lease, logTimeMs);
+        } else if (leases.waits() >= limits.current().waiters()) {
+            leases.respond(request, LeaseVerdict.TOO_MANY_WAITERS, lease, logTimeMs);
         } else {
             leases.enqueue(request, lease, logTimeMs);
         }
@@ -134,13 +134,13 @@ public final class LeaseTable {
         if (client == null) {
             return;
         }
-        final Lease lease = leases.live(command, logTimeMs);
-        final Request request = cache.remember(client, CommandKind.RENEW, command, nameOf(command, lease));
+        final Lease lease = leases.findLive(command, logTimeMs);
+        final Request request = cache.addRequest(client, CommandKind.RENEW, command, nameOf(command, lease));
         if (lease != null && lease.isHeldBy(client, command.token())) {
-            leases.prolong(lease, command.ttlMs(), logTimeMs);
-            leases.conclude(request, LeaseVerdict.RENEWED, lease, logTimeMs);
+            leases.extend(lease, command.ttlMs(), logTimeMs);
+            leases.respond(request, LeaseVerdict.RENEWED, lease, logTimeMs);
         } else {
-            leases.concludeLost(request, lease, logTimeMs);
+            leases.respondLost(request, lease, logTimeMs);
         }
         cache.touch(client, logTimeMs);
     }
@@ -155,13 +155,13 @@ public final class LeaseTable {
         if (client == null) {
             return;
         }
-        final Lease lease = leases.live(command, logTimeMs);
-        final Request request = cache.remember(client, CommandKind.RELEASE, command, nameOf(command, lease));
+        final Lease lease = leases.findLive(command, logTimeMs);
+        final Request request = cache.addRequest(client, CommandKind.RELEASE, command, nameOf(command, lease));
         if (lease != null && lease.isHeldBy(client, command.token())) {
-            leases.conclude(request, LeaseVerdict.RELEASED, lease, logTimeMs);
+            leases.respond(request, LeaseVerdict.RELEASED, lease, logTimeMs);
             leases.end(lease, LeaseEnd.RELEASED, logTimeMs);
         } else {
-            leases.concludeLost(request, lease, logTimeMs);
+            leases.respondLost(request, lease, logTimeMs);
         }
         cache.touch(client, logTimeMs);
     }
@@ -178,12 +178,12 @@ public final class LeaseTable {
         if (client == null) {
             return;
         }
-        final Lease lease = leases.live(command, logTimeMs);
-        final Request request = cache.remember(client, CommandKind.CANCEL_WAIT, command, nameOf(command, lease));
+        final Lease lease = leases.findLive(command, logTimeMs);
+        final Request request = cache.addRequest(client, CommandKind.CANCEL_WAIT, command, nameOf(command, lease));
         if (cancellation.run(request, lease, logTimeMs)) {
-            leases.conclude(request, LeaseVerdict.CANCELLED, null, logTimeMs);
+            leases.respond(request, LeaseVerdict.CANCELLED, null, logTimeMs);
         } else {
-            leases.conclude(request, LeaseVerdict.NOT_WAITING, lease, logTimeMs);
+            leases.respond(request, LeaseVerdict.NOT_WAITING, lease, logTimeMs);
         }
         cache.touch(client, logTimeMs);
     }
@@ -200,12 +200,12 @@ public final class LeaseTable {
         if (client == null) {
             return;
         }
-        final Lease lease = leases.live(command, logTimeMs);
-        final Request request = cache.remember(client, CommandKind.REVOKE, command, nameOf(command, lease));
+        final Lease lease = leases.findLive(command, logTimeMs);
+        final Request request = cache.addRequest(client, CommandKind.REVOKE, command, nameOf(command, lease));
         if (lease != null && lease.token() == command.token()) {
             leases.revoke(request, lease, logTimeMs);
         } else {
-            leases.concludeLost(request, lease, logTimeMs);
+            leases.respondLost(request, lease, logTimeMs);
         }
         cache.touch(client, logTimeMs);
     }
@@ -225,23 +225,23 @@ public final class LeaseTable {
         if (client == null) {
             return;
         }
-        final Request request = cache.remember(client, kind, command, names.copy(command));
+        final Request request = cache.addRequest(client, kind, command, names.copy(command));
         leases.raiseFloor(request, isProven, logTimeMs);
         cache.touch(client, logTimeMs);
     }
 
     /** Reports who holds the named resource, or refuses with {@code BAD_NAME} or {@code NOT_ALLOWED}. Not cached. */
     public void describe(final LeaseCommand command, final long logTimeMs) {
-        final LeaseVerdict flaw = Flaws.ofDescribe(command, access);
-        if (flaw != null) {
-            refuse(command, flaw);
+        final LeaseVerdict error = Flaws.validateDescribe(command, access);
+        if (error != null) {
+            refuse(command, error);
             return;
         }
-        final Lease lease = leases.live(command, logTimeMs);
+        final Lease lease = leases.findLive(command, logTimeMs);
         if (lease == null) {
-            answers.onDescribed(command, 0, 0, 0, 0, 0);
+            responses.onDescribed(command, 0, 0, 0, 0, 0);
         } else {
-            answers.onDescribed(
+            responses.onDescribed(
                     command,
                     lease.holder().id(),
                     lease.token(),
@@ -261,9 +261,9 @@ public final class LeaseTable {
      * @param sessionId the command's session; session IDs increase
      */
     public void watch(final LeaseCommand command, final long sessionId) {
-        final LeaseVerdict flaw = Flaws.ofWatch(command, access);
-        final LeaseVerdict refusal = flaw == null ? watches.watch(command, sessionId) : flaw;
-        if (flaw == LeaseVerdict.NOT_ALLOWED) {
+        final LeaseVerdict error = Flaws.validateWatch(command, access);
+        final LeaseVerdict refusal = error == null ? watches.watch(command, sessionId) : error;
+        if (error == LeaseVerdict.NOT_ALLOWED) {
             watches.unwatch(command.clientId(), command.requestId(), command.principal());
         }
         if (refusal != null) {
@@ -279,7 +279,7 @@ public final class LeaseTable {
     public void unwatch(final LeaseCommand command) {
         final long watchRequestId = command.waitRequestId();
         if (watches.unwatch(command.clientId(), watchRequestId, command.principal())) {
-            answers.onUnwatched(command.clientId(), command.requestId(), watchRequestId);
+            responses.onUnwatched(command.clientId(), command.requestId(), watchRequestId);
         } else {
             refuse(command, LeaseVerdict.NOT_ALLOWED);
         }
@@ -301,12 +301,12 @@ public final class LeaseTable {
      * @return the work done; less than {@code workMax} if nothing is left to do
      */
     public long sweep(final long logTimeMs, final int workMax) {
-        final long before = watches.told() + leases.servedBesides();
+        final long before = watches.eventsSent() + leases.handOverWork();
         long ended = 0;
         long work = 0;
-        while (work < workMax && endOne(logTimeMs)) {
+        while (work < workMax && sweepOne(logTimeMs)) {
             ended++;
-            work = ended + watches.told() + leases.servedBesides() - before;
+            work = ended + watches.eventsSent() + leases.handOverWork() - before;
         }
         return work;
     }
@@ -317,7 +317,7 @@ public final class LeaseTable {
      * @return the name after which the next page starts, valid until the next command; null after the last page
      */
     public DirectBuffer list(final LeasePage page, final long logTimeMs, final LeaseVisitor visitor) {
-        return Listing.show(leases.byName(), page, logTimeMs, visitor);
+        return Listing.visit(leases.byName(), page, logTimeMs, visitor);
     }
 
     /** Returns the number of leases, including expired ones that have not been swept. */
@@ -379,7 +379,7 @@ public final class LeaseTable {
         return cache;
     }
 
-    Succession succession() {
+    Succession activeLeases() {
         return leases;
     }
 
@@ -389,9 +389,9 @@ public final class LeaseTable {
 
     /** Returns the client of a new, valid command. For a refusal or a repeat, it responds and returns null. */
     private Client admit(final CommandKind kind, final LeaseCommand command, final long logTimeMs) {
-        final LeaseVerdict flaw = Flaws.of(kind, command, access);
-        if (flaw != null) {
-            return refuse(command, flaw);
+        final LeaseVerdict error = Flaws.validate(kind, command, access);
+        if (error != null) {
+            return refuse(command, error);
         }
         final Client known = cache.find(command.clientId());
         if (known == null) {
@@ -402,7 +402,7 @@ public final class LeaseTable {
         }
         final Request first = known.find(command.requestId());
         if (first == null) {
-            return known.hasForgotten(command.requestId())
+            return known.hasEvicted(command.requestId())
                     ? refuse(command, LeaseVerdict.REQUEST_TOO_OLD)
                     : Holders.labelled(known, kind, command.label());
         }
@@ -414,12 +414,12 @@ public final class LeaseTable {
         return null;
     }
 
-    private boolean endOne(final long logTimeMs) {
-        return leases.endOneWait(logTimeMs) || leases.endOneLease(logTimeMs) || cache.forgetOne(logTimeMs);
+    private boolean sweepOne(final long logTimeMs) {
+        return leases.expireOneWait(logTimeMs) || leases.expireOneLease(logTimeMs) || cache.evictOneClient(logTimeMs);
     }
 
     private Client refuse(final LeaseCommand command, final LeaseVerdict verdict) {
-        answers.onRefused(command.clientId(), command.requestId(), verdict, 0, 0, LeaseEnd.UNKNOWN);
+        responses.onRefused(command.clientId(), command.requestId(), verdict, 0, 0, LeaseEnd.UNKNOWN);
         return null;
     }
 

@@ -11,19 +11,19 @@ final class Listing {
     private Listing() {}
 
     /** Visits one page. Returns the name after which the next page starts, or null if this is the last. */
-    static DirectBuffer show(
+    static DirectBuffer visit(
             final NameTree<Lease> leases, final LeasePage page, final long logTimeMs, final LeaseVisitor visitor) {
         final DirectBuffer prefix = page.prefix();
-        final boolean isPrefixBehind = NameOrder.compare(prefix, page.after()) > 0;
+        final boolean startsAtPrefix = NameOrder.compare(prefix, page.after()) > 0;
         DirectBuffer last = page.after();
-        int room = page.leasesMax();
-        int looks = page.looksMax();
-        Lease lease = leases.from(isPrefixBehind ? prefix : last, isPrefixBehind);
+        int leasesLeft = page.leasesMax();
+        int scansLeft = page.scansMax();
+        Lease lease = leases.from(startsAtPrefix ? prefix : last, startsAtPrefix);
         while (lease != null && NameOrder.startsWith(lease.name(), prefix)) {
-            if (looks-- <= 0) {
+            if (scansLeft-- <= 0) {
                 return last;
             }
-            if (!lease.isOver(logTimeMs) && (room-- <= 0 || !show(lease, logTimeMs, visitor))) {
+            if (!lease.isExpired(logTimeMs) && (leasesLeft-- <= 0 || !visit(lease, logTimeMs, visitor))) {
                 return last;
             }
             last = lease.name();
@@ -32,7 +32,7 @@ final class Listing {
         return null;
     }
 
-    private static boolean show(final Lease lease, final long logTimeMs, final LeaseVisitor visitor) {
+    private static boolean visit(final Lease lease, final long logTimeMs, final LeaseVisitor visitor) {
         final DirectBuffer name = lease.name();
         final int waiters = lease.queue().size();
         return visitor.onLease(

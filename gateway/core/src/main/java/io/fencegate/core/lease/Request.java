@@ -28,9 +28,9 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     private long proof;
 
     private LeaseVerdict verdict;
-    private long answerToken;
-    private long answerHolder;
-    private long answerTtlMs;
+    private long responseToken;
+    private long responseHolder;
+    private long responseTtlMs;
     private long deadlineMs;
     private LeaseEnd end;
 
@@ -39,10 +39,10 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     private int slot;
 
     /** Initializes this entry for a command, without a response. */
-    Request of(final Client client, final CommandKind kind, final LeaseCommand command, final Name name) {
-        name.hold();
+    Request init(final Client client, final CommandKind kind, final LeaseCommand command, final Name name) {
+        name.retain();
         if (this.name != null) { // Left from this entry's previous use.
-            this.name.letGo();
+            this.name.release();
         }
         this.client = client;
         this.kind = kind;
@@ -54,19 +54,19 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
         waitRequestId = command.waitRequestId();
         provenClientId = command.provenClientId();
         proof = command.proof();
-        return answer(null);
+        return setResponse(null);
     }
 
     boolean isSame(final CommandKind kind, final LeaseCommand command) {
-        return kind == this.kind && (isUnheard() || hasTerms(command)) && NameOrder.isSame(name, command);
+        return kind == this.kind && (isPlaceholder() || hasArguments(command)) && NameOrder.isSame(name, command);
     }
 
     /** Whether this stands in for an acquire that was cancelled before it arrived. No real acquire has a TTL of 0. */
-    private boolean isUnheard() {
+    private boolean isPlaceholder() {
         return kind == CommandKind.ACQUIRE && ttlMs == 0;
     }
 
-    private boolean hasTerms(final LeaseCommand command) {
+    private boolean hasArguments(final LeaseCommand command) {
         return command.token() == token
                 && command.ttlMs() == ttlMs
                 && command.waitMs() == waitMs
@@ -76,12 +76,12 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     }
 
     /** Sets the response's verdict, and clears its other fields. */
-    Request answer(final LeaseVerdict verdict) {
+    Request setResponse(final LeaseVerdict verdict) {
         this.verdict = verdict;
         deadlineMs = 0;
-        answerToken = 0;
-        answerHolder = 0;
-        answerTtlMs = 0;
+        responseToken = 0;
+        responseHolder = 0;
+        responseTtlMs = 0;
         end = LeaseEnd.UNKNOWN;
         lease = null;
         return this;
@@ -89,26 +89,26 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
 
     /** Sets the holder and token that the response reports. */
     Request withLease(final long holder, final long token) {
-        answerHolder = holder;
-        answerToken = token;
+        responseHolder = holder;
+        responseToken = token;
         return this;
     }
 
     /** Sets the TTL and deadline of the lease that the response reports. */
-    Request until(final long ttlMs, final long deadlineMs) {
-        answerTtlMs = ttlMs;
+    Request withDeadline(final long ttlMs, final long deadlineMs) {
+        responseTtlMs = ttlMs;
         this.deadlineMs = deadlineMs;
         return this;
     }
 
     /** Sets the term offset that the response reports. It is stored in the token's field. */
-    Request floor(final long termOffset) {
-        answerToken = termOffset;
+    Request withTermOffset(final long termOffset) {
+        responseToken = termOffset;
         return this;
     }
 
     /** Sets how the command's lease ended. */
-    Request lostBy(final LeaseEnd end) {
+    Request withEnd(final LeaseEnd end) {
         this.end = end;
         return this;
     }
@@ -122,9 +122,9 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
     }
 
     /** Copies this request's arguments into a command. */
-    void describe(final LeaseCommand command) {
+    void copyTo(final LeaseCommand command) {
         command.from(client.id(), id)
-                .terms(token, ttlMs, waitMs)
+                .arguments(token, ttlMs, waitMs)
                 .waitRequestId(waitRequestId)
                 .proven(provenClientId, proof)
                 .name(name, 0, name.capacity());
@@ -170,20 +170,20 @@ final class Request extends Chain.Link<Request> implements ExpiryQueue.Entry {
         return verdict;
     }
 
-    long answerToken() {
-        return answerToken;
+    long responseToken() {
+        return responseToken;
     }
 
-    long answerHolder() {
-        return answerHolder;
+    long responseHolder() {
+        return responseHolder;
     }
 
     LeaseEnd end() {
         return end;
     }
 
-    long answerTtlMs() {
-        return answerTtlMs;
+    long responseTtlMs() {
+        return responseTtlMs;
     }
 
     Lease lease() {

@@ -28,75 +28,75 @@ final class Succession {
     private final TokenSequence tokens;
     private final AccessTable access;
     private final AnswerCache cache;
-    private final LeaseAnswers answers;
+    private final LeaseAnswers responses;
     private final WatchTable watches;
     private final LongPredicate isConnected;
     private final NameTree<Lease> leases = new NameTree<>();
     private final Chain<Lease> leasesFree = new Chain<>();
-    private final ExpiryQueue<Lease> leasesByEnd = new ExpiryQueue<>();
-    private final ExpiryQueue<Request> waitsByEnd = new ExpiryQueue<>();
-    private final UnsafeBuffer nameSought = new UnsafeBuffer(new byte[0]);
+    private final ExpiryQueue<Lease> leasesByDeadline = new ExpiryQueue<>();
+    private final ExpiryQueue<Request> waitsByDeadline = new ExpiryQueue<>();
+    private final UnsafeBuffer lookupKey = new UnsafeBuffer(new byte[0]);
     private long waitOrderLast;
-    private long servedBesides;
+    private long handOverWork;
 
     Succession(
             final TokenSequence tokens,
             final AccessTable access,
             final AnswerCache cache,
             final WatchTable watches,
-            final LeaseAnswers answers,
+            final LeaseAnswers responses,
             final LongPredicate isConnected) {
         this.isConnected = isConnected;
         this.tokens = tokens;
         this.access = access;
         this.cache = cache;
         this.watches = watches;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     /** Returns the live lease of a command's resource, or null. An expired lease is ended first. */
-    Lease live(final LeaseCommand command, final long logTimeMs) {
-        nameSought.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());
-        final Lease lease = leases.find(nameSought);
-        return lease != null && lives(lease, logTimeMs) ? lease : null;
+    Lease findLive(final LeaseCommand command, final long logTimeMs) {
+        lookupKey.wrap(command.nameBuffer(), command.nameOffset(), command.nameLength());
+        final Lease lease = leases.find(lookupKey);
+        return lease != null && survivesExpiry(lease, logTimeMs) ? lease : null;
     }
 
     /** Grants a resource that has no lease. */
     void grant(final Request request, final long logTimeMs) {
         final long token = tokens.next();
         if (token == TokenSequence.EXHAUSTED) {
-            conclude(request, LeaseVerdict.TOKENS_EXHAUSTED, null, logTimeMs);
+            respond(request, LeaseVerdict.TOKENS_EXHAUSTED, null, logTimeMs);
             return;
         }
         final Lease lease = newLease(request.name());
-        lease.begin(request.client(), token, request.ttlMs(), logTimeMs + request.ttlMs());
+        lease.start(request.client(), token, request.ttlMs(), logTimeMs + request.ttlMs());
         add(lease);
-        tell(LeaseEventKind.GRANTED, lease, logTimeMs);
-        conclude(request, LeaseVerdict.GRANTED, lease, logTimeMs);
+        publishEvent(LeaseEventKind.GRANTED, lease, logTimeMs);
+        respond(request, LeaseVerdict.GRANTED, lease, logTimeMs);
     }
 
     /** Extends a lease to a full TTL from now. */
-    void prolong(final Lease lease, final long ttlMs, final long logTimeMs) {
-        if (lease.prolong(ttlMs, ttlMs, logTimeMs)) {
-            onProlonged(lease, logTimeMs);
+    void extend(final Lease lease, final long ttlMs, final long logTimeMs) {
+        if (lease.extend(ttlMs, ttlMs, logTimeMs)) {
+            onExtended(lease, logTimeMs);
         }
     }
 
     /** Appends a request to a lease's queue, and responds with {@code QUEUED}. */
     void enqueue(final Request request, final Lease lease, final long logTimeMs) {
         add(request, lease, logTimeMs + request.waitMs(), waitOrderLast + 1);
-        answers.onQueued(request.client().id(), request.id(), lease.queue().size());
+        responses.onQueued(request.client().id(), request.id(), lease.queue().size());
     }
 
     /** Cancels a wait. If it has already expired, times it out and returns false. */
     boolean cancel(final Request wait, final long logTimeMs) {
-        if (wait.isOver(logTimeMs)) {
+        if (wait.isExpired(logTimeMs)) {
             timeOut(wait, logTimeMs);
             return false;
         }
         final Lease lease = wait.lease();
         remove(wait, logTimeMs);
-        conclude(wait, LeaseVerdict.WAIT_CANCELLED, lease, logTimeMs);
+        respond(wait, LeaseVerdict.WAIT_CANCELLED, lease, logTimeMs);
         return true;
     }
 
@@ -104,12 +104,12 @@ final class Succession {
     void revoke(final Request request, final Lease lease, final long logTimeMs) {
         final long token = tokens.next();
         if (token == TokenSequence.EXHAUSTED) {
-            conclude(request, LeaseVerdict.TOKENS_EXHAUSTED, lease, logTimeMs);
+            respond(request, LeaseVerdict.TOKENS_EXHAUSTED, lease, logTimeMs);
             return;
         }
-        request.answer(LeaseVerdict.REVOKED).withLease(lease.holder().id(), token);
-        cache.answered(request);
-        say(request, logTimeMs);
+        request.setResponse(LeaseVerdict.REVOKED).withLease(lease.holder().id(), token);
+        cache.onResponded(request);
+        sendResponse(request, logTimeMs);
         end(lease, LeaseEnd.REVOKED, logTimeMs);
     }
 
@@ -119,7 +119,7 @@ final class Succession {
      * @return whether the lease continues with a new holder
      */
     boolean end(final Lease lease, final LeaseEnd end, final long logTimeMs) {
-        watches.tell(
+        watches.publish(
                 switch (end) {
                     case RELEASED -> LeaseEventKind.RELEASED;
                     case REVOKED -> LeaseEventKind.REVOKED;
@@ -134,14 +134,14 @@ final class Succession {
         for (Request head = lease.queue().first();
                 head != null;
                 head = lease.queue().first()) {
-            if (!isPassedOver(head, lease, logTimeMs)) {
+            if (!refuseIfIneligible(head, lease, logTimeMs)) {
                 handOver(lease, successor(lease, logTimeMs), logTimeMs);
                 return true;
             }
         }
         leases.remove(lease);
-        leasesByEnd.remove(lease);
-        lease.end();
+        leasesByDeadline.remove(lease);
+        lease.clear();
         leasesFree.push(lease);
         return false;
     }
@@ -149,22 +149,22 @@ final class Succession {
     /** Sends a request's response again. For a wait, any expiry of the lease or the wait is applied first. */
     void repeat(final Request request, final long logTimeMs) {
         if (!request.isQueued()) {
-            say(request, logTimeMs);
+            sendResponse(request, logTimeMs);
             return;
         }
-        lives(request.lease(), logTimeMs);
+        survivesExpiry(request.lease(), logTimeMs);
         if (request.isQueued()) { // Otherwise the expiry has just sent its response.
-            if (request.isOver(logTimeMs)) {
+            if (request.isExpired(logTimeMs)) {
                 timeOut(request, logTimeMs);
             } else {
-                say(request, logTimeMs);
+                sendResponse(request, logTimeMs);
             }
         }
     }
 
     /** Times out the wait that expired first. Returns false if none has expired. */
-    boolean endOneWait(final long logTimeMs) {
-        final Request wait = waitsByEnd.firstOver(logTimeMs);
+    boolean expireOneWait(final long logTimeMs) {
+        final Request wait = waitsByDeadline.firstExpired(logTimeMs);
         if (wait == null) {
             return false;
         }
@@ -176,60 +176,60 @@ final class Succession {
      * Ends the lease that expired first, or else the wait at the head of its queue if that cannot take it. Returns
      * false if no lease has expired.
      */
-    boolean endOneLease(final long logTimeMs) {
-        final Lease lease = leasesByEnd.firstOver(logTimeMs);
+    boolean expireOneLease(final long logTimeMs) {
+        final Lease lease = leasesByDeadline.firstExpired(logTimeMs);
         if (lease == null) {
             return false;
         }
         final Request head = lease.queue().first();
-        if (head == null || !isPassedOver(head, lease, logTimeMs)) {
+        if (head == null || !refuseIfIneligible(head, lease, logTimeMs)) {
             end(lease, LeaseEnd.EXPIRED, logTimeMs);
         }
         return true;
     }
 
     /** Caches and sends a request's final response, which reports the given lease unless that is null. */
-    void conclude(final Request request, final LeaseVerdict verdict, final Lease lease, final long logTimeMs) {
-        request.answer(verdict);
+    void respond(final Request request, final LeaseVerdict verdict, final Lease lease, final long logTimeMs) {
+        request.setResponse(verdict);
         if (lease != null) {
-            request.withLease(lease.holder().id(), lease.token()).until(lease.ttlMs(), lease.deadlineMs());
+            request.withLease(lease.holder().id(), lease.token()).withDeadline(lease.ttlMs(), lease.deadlineMs());
         }
-        cache.answered(request);
-        say(request, logTimeMs);
+        cache.onResponded(request);
+        sendResponse(request, logTimeMs);
     }
 
     /** Responds with {@code LEASE_LOST}: how the client's lease ended, and who holds the resource now. */
-    void concludeLost(final Request request, final Lease lease, final long logTimeMs) {
-        request.answer(LeaseVerdict.LEASE_LOST).lostBy(request.client().ended().of(request.token()));
+    void respondLost(final Request request, final Lease lease, final long logTimeMs) {
+        request.setResponse(LeaseVerdict.LEASE_LOST).withEnd(request.client().ended().of(request.token()));
         if (lease != null) {
             request.withLease(lease.holder().id(), lease.token());
         }
-        cache.answered(request);
-        say(request, logTimeMs);
+        cache.onResponded(request);
+        sendResponse(request, logTimeMs);
     }
 
     /** Raises the token floor above the request's token if that is proven and necessary, and responds. */
     void raiseFloor(final Request request, final boolean isProven, final long logTimeMs) {
         final LeaseVerdict verdict = isProven ? tokens.raiseAbove(request.token()) : LeaseVerdict.BAD_SEAL;
-        request.answer(verdict);
+        request.setResponse(verdict);
         if (!verdict.isRefusal()) {
-            request.floor(tokens.termOffset());
+            request.withTermOffset(tokens.termOffset());
         }
-        cache.answered(request);
-        say(request, logTimeMs);
+        cache.onResponded(request);
+        sendResponse(request, logTimeMs);
     }
 
     /** Takes an entry from the pool for a lease that has not started yet. */
     Lease newLease(final Name name) {
         final Lease free = leasesFree.poll();
-        return (free == null ? new Lease() : free).of(name);
+        return (free == null ? new Lease() : free).init(name);
     }
 
     /** Indexes a lease that has started. */
     void add(final Lease lease) {
         leases.add(lease);
-        leasesByEnd.add(lease);
-        lease.holder().leaseBegan();
+        leasesByDeadline.add(lease);
+        lease.holder().leaseStarted();
     }
 
     /** Appends a wait to its lease's queue. */
@@ -237,8 +237,8 @@ final class Succession {
         waitOrderLast = Math.max(waitOrderLast, order);
         wait.waitFor(lease, deadlineMs, order);
         lease.queue().append(wait);
-        waitsByEnd.add(wait);
-        wait.client().waitBegan();
+        waitsByDeadline.add(wait);
+        wait.client().waitStarted();
     }
 
     Lease find(final DirectBuffer name) {
@@ -252,7 +252,7 @@ final class Succession {
             visitor.onLease(
                     lease.holder().id(), lease.token(), lease.ttlMs(), lease.deadlineMs(), name, 0, name.capacity());
             for (Request wait = lease.queue().first(); wait != null; wait = wait.next()) {
-                wait.describe(command);
+                wait.copyTo(command);
                 visitor.onWait(command, wait.deadlineMs(), wait.order());
             }
         }
@@ -268,42 +268,42 @@ final class Succession {
     }
 
     /** Returns the running count of waits that hand-overs have skipped or also satisfied, as a measure of work. */
-    long servedBesides() {
-        return servedBesides;
+    long handOverWork() {
+        return handOverWork;
     }
 
     int waits() {
-        return waitsByEnd.size();
+        return waitsByDeadline.size();
     }
 
     /** Returns the first connected waiter that can take the lease, or else the head, which the caller has checked. */
     private Request successor(final Lease lease, final long logTimeMs) {
         for (Request wait = lease.queue().first(); wait != null; wait = wait.next()) {
-            if (isConnected.test(wait.client().id()) && !wait.isOver(logTimeMs) && mayHold(wait, lease)) {
+            if (isConnected.test(wait.client().id()) && !wait.isExpired(logTimeMs) && mayHold(wait, lease)) {
                 return wait;
             }
-            servedBesides++;
+            handOverWork++;
         }
         return lease.queue().first();
     }
 
-    private void tell(final LeaseEventKind kind, final Lease lease, final long logTimeMs) {
-        watches.tell(kind, lease.holder().id(), lease.token(), lease.remainingMs(logTimeMs), lease.name());
+    private void publishEvent(final LeaseEventKind kind, final Lease lease, final long logTimeMs) {
+        watches.publish(kind, lease.holder().id(), lease.token(), lease.remainingMs(logTimeMs), lease.name());
     }
 
-    private void onProlonged(final Lease lease, final long logTimeMs) {
-        leasesByEnd.changed(lease);
-        tell(LeaseEventKind.RENEWED, lease, logTimeMs);
+    private void onExtended(final Lease lease, final long logTimeMs) {
+        leasesByDeadline.changed(lease);
+        publishEvent(LeaseEventKind.RENEWED, lease, logTimeMs);
     }
 
-    private boolean lives(final Lease lease, final long logTimeMs) {
-        return !lease.isOver(logTimeMs) || end(lease, LeaseEnd.EXPIRED, logTimeMs);
+    private boolean survivesExpiry(final Lease lease, final long logTimeMs) {
+        return !lease.isExpired(logTimeMs) || end(lease, LeaseEnd.EXPIRED, logTimeMs);
     }
 
     /** Refuses the wait at the head of a queue if it cannot take the lease. Returns whether it did. */
-    private boolean isPassedOver(final Request head, final Lease lease, final long logTimeMs) {
+    private boolean refuseIfIneligible(final Request head, final Lease lease, final long logTimeMs) {
         final LeaseVerdict refusal;
-        if (head.isOver(logTimeMs)) {
+        if (head.isExpired(logTimeMs)) {
             refusal = LeaseVerdict.WAIT_TIMED_OUT;
         } else if (!mayHold(head, lease)) {
             refusal = LeaseVerdict.NOT_ALLOWED;
@@ -313,30 +313,30 @@ final class Succession {
             return false;
         }
         remove(head, logTimeMs);
-        conclude(head, refusal, null, logTimeMs);
+        respond(head, refusal, null, logTimeMs);
         return true;
     }
 
     private void handOver(final Lease lease, final Request head, final long logTimeMs) {
         final Client holder = head.client();
         remove(head, logTimeMs);
-        lease.begin(holder, tokens.next(), head.ttlMs(), logTimeMs + pushedRunMs(head));
-        leasesByEnd.changed(lease);
-        holder.leaseBegan();
+        lease.start(holder, tokens.next(), head.ttlMs(), logTimeMs + handOverTtlMs(head));
+        leasesByDeadline.changed(lease);
+        holder.leaseStarted();
         cache.touch(holder, logTimeMs);
-        tell(LeaseEventKind.GRANTED, lease, logTimeMs);
-        conclude(head, LeaseVerdict.GRANTED, lease, logTimeMs);
-        boolean isProlonged = false;
+        publishEvent(LeaseEventKind.GRANTED, lease, logTimeMs);
+        respond(head, LeaseVerdict.GRANTED, lease, logTimeMs);
+        boolean isExtended = false;
         Request wait = lease.queue().first();
         while (wait != null && holder.isWaiting()) {
             final Request next = wait.next();
             if (wait.client() == holder) {
-                isProlonged |= grantToHolder(lease, wait, logTimeMs);
+                isExtended |= grantToHolder(lease, wait, logTimeMs);
             }
             wait = next;
         }
-        if (isProlonged) { // One event, however many waits there were.
-            onProlonged(lease, logTimeMs);
+        if (isExtended) { // One event, however many waits there were.
+            onExtended(lease, logTimeMs);
         }
     }
 
@@ -345,14 +345,14 @@ final class Succession {
      */
     private boolean grantToHolder(final Lease lease, final Request wait, final long logTimeMs) {
         remove(wait, logTimeMs);
-        servedBesides++;
-        if (wait.isOver(logTimeMs)) {
-            conclude(wait, LeaseVerdict.WAIT_TIMED_OUT, lease, logTimeMs);
+        handOverWork++;
+        if (wait.isExpired(logTimeMs)) {
+            respond(wait, LeaseVerdict.WAIT_TIMED_OUT, lease, logTimeMs);
             return false;
         }
-        final boolean isProlonged = lease.prolong(wait.ttlMs(), pushedRunMs(wait), logTimeMs);
-        conclude(wait, LeaseVerdict.GRANTED, lease, logTimeMs);
-        return isProlonged;
+        final boolean isExtended = lease.extend(wait.ttlMs(), handOverTtlMs(wait), logTimeMs);
+        respond(wait, LeaseVerdict.GRANTED, lease, logTimeMs);
+        return isExtended;
     }
 
     /** The right is checked again at the hand-over, because it may have been removed during the wait. */
@@ -361,52 +361,52 @@ final class Succession {
         return access.allows(head.client().principal(), Right.ACQUIRE, name, 0, name.capacity());
     }
 
-    private static long pushedRunMs(final Request wait) {
+    private static long handOverTtlMs(final Request wait) {
         return Math.min(wait.ttlMs(), LeaseLimits.PUSHED_RUN_MAX_MS);
     }
 
     private void timeOut(final Request wait, final long logTimeMs) {
         final Lease lease = wait.lease();
         remove(wait, logTimeMs);
-        conclude(wait, LeaseVerdict.WAIT_TIMED_OUT, lease.isOver(logTimeMs) ? null : lease, logTimeMs);
+        respond(wait, LeaseVerdict.WAIT_TIMED_OUT, lease.isExpired(logTimeMs) ? null : lease, logTimeMs);
     }
 
     private void remove(final Request wait, final long logTimeMs) {
         wait.lease().queue().remove(wait);
-        waitsByEnd.remove(wait);
+        waitsByDeadline.remove(wait);
         wait.client().waitEnded();
         cache.touch(wait.client(), logTimeMs);
     }
 
-    private void say(final Request request, final long logTimeMs) {
+    private void sendResponse(final Request request, final long logTimeMs) {
         final long clientId = request.client().id();
         final long id = request.id();
-        final long token = request.answerToken();
-        final long ttlMs = request.answerTtlMs();
+        final long token = request.responseToken();
+        final long ttlMs = request.responseTtlMs();
         final long remainingMs = remainingMs(request, logTimeMs);
         final DirectBuffer name = request.name();
         final int length = name.capacity();
         switch (request.verdict()) {
-            case GRANTED -> answers.onGranted(clientId, id, token, ttlMs, remainingMs, name, 0, length);
-            case RENEWED -> answers.onRenewed(clientId, id, token, ttlMs, remainingMs, name, 0, length);
-            case QUEUED -> answers.onQueued(clientId, id, request.lease().place(request));
-            case DENIED -> answers.onDenied(clientId, id, request.answerHolder(), token, remainingMs);
-            case RELEASED -> answers.onReleased(clientId, id, token);
-            case CANCELLED -> answers.onCancelled(clientId, id, request.waitRequestId());
-            case FLOOR_RAISED -> answers.onFloor(clientId, id, true, token);
-            case FLOOR_KEPT -> answers.onFloor(clientId, id, false, token);
+            case GRANTED -> responses.onGranted(clientId, id, token, ttlMs, remainingMs, name, 0, length);
+            case RENEWED -> responses.onRenewed(clientId, id, token, ttlMs, remainingMs, name, 0, length);
+            case QUEUED -> responses.onQueued(clientId, id, request.lease().queuePosition(request));
+            case DENIED -> responses.onDenied(clientId, id, request.responseHolder(), token, remainingMs);
+            case RELEASED -> responses.onReleased(clientId, id, token);
+            case CANCELLED -> responses.onCancelled(clientId, id, request.waitRequestId());
+            case FLOOR_RAISED -> responses.onFloor(clientId, id, true, token);
+            case FLOOR_KEPT -> responses.onFloor(clientId, id, false, token);
             case REVOKED ->
-                answers.onRevoked(clientId, id, token, request.token(), request.answerHolder(), name, 0, length);
-            default -> answers.onRefused(clientId, id, request.verdict(), token, request.answerHolder(), request.end());
+                responses.onRevoked(clientId, id, token, request.token(), request.responseHolder(), name, 0, length);
+            default -> responses.onRefused(clientId, id, request.verdict(), token, request.responseHolder(), request.end());
         }
     }
 
     /** Computed from the response's fixed deadline; 0 if the lease has ended early. */
     private long remainingMs(final Request request, final long logTimeMs) {
-        if (request.isOver(logTimeMs)) {
+        if (request.isExpired(logTimeMs)) {
             return 0;
         }
         final Lease lease = leases.find(request.name());
-        return lease != null && lease.token() == request.answerToken() ? request.deadlineMs() - logTimeMs : 0;
+        return lease != null && lease.token() == request.responseToken() ? request.deadlineMs() - logTimeMs : 0;
     }
 }

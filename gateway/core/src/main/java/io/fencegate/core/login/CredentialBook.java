@@ -31,7 +31,7 @@ public final class CredentialBook implements Credentials {
     private static final char SEPARATOR = ':';
 
     private final Map<String, Entry> entries;
-    private final byte[] maskKey;
+    private final byte[] decoyKey;
     private final int[] iterations;
 
     private record Entry(LoginVerifier verifier, NamePrefix prefix) {
@@ -53,7 +53,7 @@ public final class CredentialBook implements Credentials {
         iterations = this.entries.values().stream()
                 .mapToInt(entry -> entry.verifier().iterations())
                 .toArray();
-        maskKey = Scram.storedKey(Utf8.bytes(format()));
+        decoyKey = Scram.storedKey(Utf8.bytes(format()));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class CredentialBook implements Credentials {
         for (int i = 0; i < lines.length; i++) {
             final String line = lines[i].strip();
             if (!line.isEmpty() && !line.startsWith(COMMENT)) {
-                take(entries, line, i + 1);
+                parseLine(entries, line, i + 1);
             }
         }
         if (entries.isEmpty()) {
@@ -76,7 +76,7 @@ public final class CredentialBook implements Credentials {
         return new CredentialBook(entries);
     }
 
-    private static void take(final Map<String, Entry> entries, final String line, final int number) {
+    private static void parseLine(final Map<String, Entry> entries, final String line, final int number) {
         final int colon = line.indexOf(SEPARATOR);
         final String name = colon < 0 ? "" : line.substring(0, colon);
         if (!Principal.isName(name)) {
@@ -151,16 +151,16 @@ public final class CredentialBook implements Credentials {
     }
 
     private CredentialBook with(final Principal principal, final Entry entry) {
-        final Map<String, Entry> more = new TreeMap<>(entries);
-        more.put(principal.name(), entry);
-        return new CredentialBook(more);
+        final Map<String, Entry> copy = new TreeMap<>(entries);
+        copy.put(principal.name(), entry);
+        return new CredentialBook(copy);
     }
 
     /** Returns a copy without a principal. */
     public CredentialBook without(final Principal principal) {
-        final Map<String, Entry> fewer = new TreeMap<>(entries);
-        fewer.remove(principal.name());
-        return new CredentialBook(fewer);
+        final Map<String, Entry> copy = new TreeMap<>(entries);
+        copy.remove(principal.name());
+        return new CredentialBook(copy);
     }
 
     /** Returns whether there are no principals, so that no login is required. */
@@ -185,10 +185,10 @@ public final class CredentialBook implements Credentials {
     public LoginVerifier verifier(final Principal principal) {
         // The decoy is computed for known names too, or the response time would reveal them.
         final byte[] name = Utf8.bytes(principal.name());
-        final int like = (Scram.hmac(maskKey, name)[0] & 0xFF) % iterations.length;
-        final LoginVerifier nobody = LoginVerifier.ofNobody(name, maskKey, iterations[like]);
+        final int iterationsIndex = (Scram.hmac(decoyKey, name)[0] & 0xFF) % iterations.length;
+        final LoginVerifier decoy = LoginVerifier.ofNobody(name, decoyKey, iterations[iterationsIndex]);
         final Entry known = entries.get(principal.name());
-        return known == null ? nobody : known.verifier();
+        return known == null ? decoy : known.verifier();
     }
 
     /** Returns the prefix of the names that a principal may use at a gateway; empty if it may use all. */

@@ -21,11 +21,11 @@ import java.util.Arrays;
  */
 public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, int iterations) {
     private static final byte VERSION = 1;
-    private static final int HEAD_LENGTH = 2;
-    private static final int SALT_OFFSET = HEAD_LENGTH + LoginHello.NONCE_LENGTH;
+    private static final int HEADER_LENGTH = 2;
+    private static final int SALT_OFFSET = HEADER_LENGTH + LoginHello.NONCE_LENGTH;
     private static final int ITERATIONS_OFFSET = SALT_OFFSET + LoginVerifier.SALT_LENGTH;
     private static final int LENGTH = ITERATIONS_OFFSET + Integer.BYTES;
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     public LoginChallenge {
         nonce = nonce.clone();
@@ -33,7 +33,7 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
     }
 
     public static LoginChallenge refused(final LoginRefusal refusal) {
-        return new LoginChallenge(refusal, NOTHING, NOTHING, 0);
+        return new LoginChallenge(refusal, EMPTY, EMPTY, 0);
     }
 
     /** Creates a challenge for a principal's verifier. The nonce must be random and used only once. */
@@ -57,7 +57,7 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
         }
         final byte[] bytes = new byte[LENGTH];
         bytes[0] = VERSION;
-        System.arraycopy(nonce, 0, bytes, HEAD_LENGTH, nonce.length);
+        System.arraycopy(nonce, 0, bytes, HEADER_LENGTH, nonce.length);
         System.arraycopy(salt, 0, bytes, SALT_OFFSET, salt.length);
         for (int i = 0; i < Integer.BYTES; i++) {
             bytes[ITERATIONS_OFFSET + i] = (byte) (iterations >>> i * Byte.SIZE);
@@ -67,11 +67,11 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
 
     /** Decodes a challenge. Returns null if it is malformed or its iteration count is out of range. */
     public static LoginChallenge decode(final byte[] bytes) {
-        if (bytes.length < HEAD_LENGTH || bytes[0] != VERSION) {
+        if (bytes.length < HEADER_LENGTH || bytes[0] != VERSION) {
             return null;
         }
         if (bytes[1] != 0) {
-            final LoginRefusal refusal = bytes.length == HEAD_LENGTH ? LoginRefusal.ofCode(bytes[1]) : null;
+            final LoginRefusal refusal = bytes.length == HEADER_LENGTH ? LoginRefusal.ofCode(bytes[1]) : null;
             return refusal == null ? null : refused(refusal);
         }
         if (bytes.length != LENGTH) {
@@ -81,25 +81,25 @@ public record LoginChallenge(LoginRefusal refusal, byte[] nonce, byte[] salt, in
         for (int i = 0; i < Integer.BYTES; i++) {
             iterations |= (bytes[ITERATIONS_OFFSET + i] & 0xFF) << i * Byte.SIZE;
         }
-        final boolean isBearable =
+        final boolean isInRange =
                 iterations >= LoginVerifier.ITERATIONS_MIN && iterations <= LoginVerifier.ITERATIONS_MAX;
-        return isBearable
+        return isInRange
                 ? new LoginChallenge(
                         null,
-                        Arrays.copyOfRange(bytes, HEAD_LENGTH, SALT_OFFSET),
+                        Arrays.copyOfRange(bytes, HEADER_LENGTH, SALT_OFFSET),
                         Arrays.copyOfRange(bytes, SALT_OFFSET, ITERATIONS_OFFSET),
                         iterations)
                 : null;
     }
 
     /** Returns the bytes that a proof covers: the kind of server, this challenge and the hello. */
-    public byte[] transcript(final LoginPlace place, final LoginHello hello) {
-        final byte[] said = hello.encode();
-        final byte[] answered = encode();
-        final byte[] all = new byte[1 + answered.length + said.length];
-        all[0] = place.code();
-        System.arraycopy(answered, 0, all, 1, answered.length);
-        System.arraycopy(said, 0, all, 1 + answered.length, said.length);
+    public byte[] transcript(final LoginPlace serverKind, final LoginHello hello) {
+        final byte[] helloBytes = hello.encode();
+        final byte[] challengeBytes = encode();
+        final byte[] all = new byte[1 + challengeBytes.length + helloBytes.length];
+        all[0] = serverKind.code();
+        System.arraycopy(challengeBytes, 0, all, 1, challengeBytes.length);
+        System.arraycopy(helloBytes, 0, all, 1 + challengeBytes.length, helloBytes.length);
         return all;
     }
 }

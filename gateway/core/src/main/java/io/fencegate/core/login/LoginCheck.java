@@ -5,28 +5,28 @@ package io.fencegate.core.login;
  *
  * <p>Immutable and thread-safe.
  *
- * @param place the kind of server
+ * @param serverKind the kind of server
  * @param verifier the verifier of the principal that the hello names
  */
-public record LoginCheck(LoginPlace place, LoginHello hello, LoginVerifier verifier, LoginChallenge challenge) {
+public record LoginCheck(LoginPlace serverKind, LoginHello hello, LoginVerifier verifier, LoginChallenge challenge) {
     /**
      * Creates the challenge for a hello that names a principal.
      *
      * @param nonce {@link LoginHello#NONCE_LENGTH} random bytes
      */
     public static LoginCheck of(
-            final LoginPlace place, final LoginHello hello, final CredentialBook book, final byte[] nonce) {
-        final LoginVerifier verifier = book.verifier(hello.principal());
-        return new LoginCheck(place, hello, verifier, LoginChallenge.of(verifier, nonce));
+            final LoginPlace serverKind, final LoginHello hello, final CredentialBook credentials, final byte[] nonce) {
+        final LoginVerifier verifier = credentials.verifier(hello.principal());
+        return new LoginCheck(serverKind, hello, verifier, LoginChallenge.of(verifier, nonce));
     }
 
     /** Returns whether the proof, which may be any bytes, shows that the client knows its secret. */
     public boolean accepts(final byte[] proof) {
-        return verifier.accepts(challenge.transcript(place, hello), proof);
+        return verifier.accepts(challenge.transcript(serverKind, hello), proof);
     }
 
     /** Returns the {@link ServerSignature} to send once the proof is accepted, or null if the client requested none. */
     public byte[] signature() {
-        return ServerSignature.isRequested(hello) ? verifier.sign(challenge.transcript(place, hello)) : null;
+        return ServerSignature.isRequested(hello) ? verifier.sign(challenge.transcript(serverKind, hello)) : null;
     }
 }

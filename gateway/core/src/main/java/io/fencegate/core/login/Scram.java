@@ -65,16 +65,16 @@ public final class Scram {
         final HMac mac = new HMac(new SHA256Digest());
         mac.init(new KeyParameter(key));
         mac.update(message, 0, message.length);
-        final byte[] sum = new byte[KEY_LENGTH];
-        mac.doFinal(sum, 0);
-        return sum;
+        final byte[] result = new byte[KEY_LENGTH];
+        mac.doFinal(result, 0);
+        return result;
     }
 
     private static byte[] xor(final byte[] one, final byte[] other) {
-        final byte[] sum = new byte[KEY_LENGTH];
+        final byte[] result = new byte[KEY_LENGTH];
         for (int i = 0; i < KEY_LENGTH; i++) {
-            sum[i] = (byte) (one[i] ^ other[i]);
+            result[i] = (byte) (one[i] ^ other[i]);
         }
-        return sum;
+        return result;
     }
 }

@@ -28,7 +28,7 @@ class AccessTableTest {
         final Random random = new Random(7);
         for (int life = 0; life < 50; life++) {
             final AccessTable lived = new AccessTable();
-            lived.found("root");
+            lived.bootstrap("root");
             for (int i = 0; i < 60; i++) {
                 final AccessRule rule = new AccessRule(
                         random.nextInt(5) == 0 ? "*" : "p" + random.nextInt(3), text(random, 4), 1 + random.nextInt(7));
@@ -53,17 +53,17 @@ class AccessTableTest {
 
     @Test
     void whereThereAreNoRulesEverybodyMayDoEverything() {
-        assertTrue(table.isOpen());
+        assertTrue(table.isUnrestricted());
         assertTrue(allows(table, Principal.ANONYMOUS, Right.REVOKE, "x"));
         assertTrue(table.mayOperate(Principal.ANONYMOUS));
         assertEquals(LeaseVerdict.NOT_ALLOWED, change(Principal.ANONYMOUS, "root", "", Right.ALL));
         assertEquals(LeaseVerdict.LAST_OPERATOR, change(ROOT, "alice", "", 1));
-        assertTrue(table.isOpen());
+        assertTrue(table.isUnrestricted());
 
         final AccessRule rule = new AccessRule("alice", "", Right.OPERATE.bit());
         assertNull(table.change(new AccessChange(0, 0, 0, true, rule), ROOT), "any number is a number");
 
-        assertFalse(table.isOpen());
+        assertFalse(table.isUnrestricted());
         assertFalse(table.mayOperate(ROOT));
         assertTrue(table.mayOperate(new Principal("alice")));
         assertFalse(allows(table, new Principal("alice"), Right.ACQUIRE, "x"));
@@ -71,7 +71,7 @@ class AccessTableTest {
 
     @Test
     void noMoreRulesStandThanMayAndThoseThatStandCanBeChanged() {
-        table.found("root");
+        table.bootstrap("root");
         for (int i = 1; i < AccessTable.RULES_MAX; i++) {
             assertNull(change(ROOT, "alice", "p" + i, 1));
         }

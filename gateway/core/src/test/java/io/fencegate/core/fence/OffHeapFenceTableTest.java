@@ -41,7 +41,7 @@ final class OffHeapFenceTableTest extends FenceTableContract {
     @Test
     void aCopyReplacesEverythingAndThenChangesIndependently() {
         try (OffHeapFenceTable original = new OffHeapFenceTable(4, 64, 64, SEED);
-                OffHeapFenceTable copy = original.newTwin()) {
+                OffHeapFenceTable copy = original.newEmptyCopy()) {
             original.raiseFloor(2);
             original.raise(request("orders", 3));
             copy.raise(request("discarded", 9));

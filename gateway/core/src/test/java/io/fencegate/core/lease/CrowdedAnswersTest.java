@@ -29,18 +29,18 @@ class CrowdedAnswersTest {
                         new LeaseCommand()
                                 .from(client, request)
                                 .name(name, 0, name.capacity())
-                                .terms(1, 0, 0),
+                                .arguments(1, 0, 0),
                         1);
                 log.take();
             }
         }
         long answers = 0;
         for (long client = 1; client <= CLIENTS; client++) {
-            answers += table.cache().find(client).answers();
+            answers += table.cache().find(client).responseCount();
         }
         final long kept = answers;
         assertTrue(kept < ANSWERS_MAX, () -> "answers=" + kept);
-        assertEquals(REQUESTS, table.cache().find(1).answers(), "nobody loses what was there");
-        assertTrue(table.cache().find(CLIENTS).answers() >= 16);
+        assertEquals(REQUESTS, table.cache().find(1).responseCount(), "nobody loses what was there");
+        assertTrue(table.cache().find(CLIENTS).responseCount() >= 16);
     }
 }

@@ -134,11 +134,11 @@ final class LateRepeatTest {
             final LeaseCommand command =
                     new LeaseCommand().from(client, request).name(bytes, 0, bytes.capacity());
             switch (kind) {
-                case ACQUIRE -> table.acquire(command.terms(0, ttlMs, waitMs), now);
-                case RENEW -> table.renew(command.terms(token, ttlMs, 0), now);
-                case RELEASE -> table.release(command.terms(token, 0, 0), now);
+                case ACQUIRE -> table.acquire(command.arguments(0, ttlMs, waitMs), now);
+                case RENEW -> table.renew(command.arguments(token, ttlMs, 0), now);
+                case RELEASE -> table.release(command.arguments(token, 0, 0), now);
                 case CANCEL_WAIT -> table.cancelWait(command.waitRequestId(waitId), now);
-                case REVOKE -> table.revoke(command.terms(token, 0, 0), now);
+                case REVOKE -> table.revoke(command.arguments(token, 0, 0), now);
                 default -> throw new IllegalStateException(kind.toString());
             }
         }

@@ -30,9 +30,9 @@ final class LeaseStateTest {
         final LeaseState state = newState();
         state.tokens().onTerm(2);
         state.clock().advance(2, 1_000);
-        state.table().acquire(command(7, 1).terms(0, 2_000, 0), state.clock().advance(2, 1_100));
+        state.table().acquire(command(7, 1).arguments(0, 2_000, 0), state.clock().advance(2, 1_100));
         state.table()
-                .acquire(command(8, 1).terms(0, 2_000, 5_000), state.clock().advance(2, 1_200));
+                .acquire(command(8, 1).arguments(0, 2_000, 5_000), state.clock().advance(2, 1_200));
         assertEquals(2, log.take().size());
 
         final LeaseState restored = newState();
@@ -87,11 +87,11 @@ final class LeaseStateTest {
                 "without a kind, verdict or end reason", told -> answer(told, command(8, 9), LeaseVerdict.ofCode(63)));
         assertCorrupt(
                 "without a kind, verdict or end reason",
-                told -> told.onAnswer(
+                told -> told.onResponse(
                         CommandKind.ofCode(99), command(8, 9), LeaseVerdict.DENIED, 1, 1, 1, 1, LeaseEnd.UNKNOWN));
         assertCorrupt(
                 "without a kind, verdict or end reason",
-                told -> told.onAnswer(CommandKind.RENEW, command(8, 9), LeaseVerdict.DENIED, 1, 1, 1, 1, null));
+                told -> told.onResponse(CommandKind.RENEW, command(8, 9), LeaseVerdict.DENIED, 1, 1, 1, 1, null));
         assertCorrupt("ended lease without an end reason", told -> told.onEnded(3, LeaseEnd.UNKNOWN));
         assertCorrupt("ended lease without an end reason", told -> told.onEnded(3, LeaseEnd.ofCode(4)));
         assertCorrupt("duplicate watch: 5", told -> told.onWatch(3, command(7, 5), 1));
@@ -137,7 +137,7 @@ final class LeaseStateTest {
     }
 
     private static void answer(final LeaseStateVisitor told, final LeaseCommand command, final LeaseVerdict verdict) {
-        told.onAnswer(CommandKind.RELEASE, command, verdict, 0, 0, 0, 0, LeaseEnd.UNKNOWN);
+        told.onResponse(CommandKind.RELEASE, command, verdict, 0, 0, 0, 0, LeaseEnd.UNKNOWN);
     }
 
     private static LeaseCommand command(final long clientId, final long requestId) {

@@ -133,7 +133,7 @@ final class LeaseStory {
                 final TokenSequence tokens = law.tokens();
                 tokens.restore(tokens.termOffset(), tokens.leadershipTermId(), Token.SERIAL_MAX - left);
             }
-            case "operator" -> law.access().found(words[1]);
+            case "operator" -> law.access().bootstrap(words[1]);
             case "snapshot" -> law = law.snapshotAndRestore();
             default -> throw new IllegalArgumentException(place + ": no such line");
         }
@@ -221,7 +221,7 @@ final class LeaseStory {
                 request,
                 revision,
                 LeaseLimit.all(
-                        limit -> optional(given, limit.label(), limits.now().valueOf(limit)))));
+                        limit -> optional(given, limit.label(), limits.current().valueOf(limit)))));
         assertEquals(Map.of(), given, place + ": there is no such limit");
         final String said = verdict == null ? "DONE" : verdict.name();
         reach("setLimits " + said);
@@ -266,7 +266,7 @@ final class LeaseStory {
         final String token = given.remove("token");
         final long tokenNumber =
                 token == null ? 0 : Token.of(Long.parseLong(token.split("/")[0]), Long.parseLong(token.split("/")[1]));
-        return command.terms(tokenNumber, optional(given, "ttl", 0), optional(given, "wait", 0))
+        return command.arguments(tokenNumber, optional(given, "ttl", 0), optional(given, "wait", 0))
                 .waitRequestId(optional(given, "waitRequest", 0))
                 .proven(optional(given, "proven", 0), optional(given, "proof", 0));
     }

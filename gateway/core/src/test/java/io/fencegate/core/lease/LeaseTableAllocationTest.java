@@ -101,47 +101,47 @@ final class LeaseTableAllocationTest {
     }
 
     private void heldRenewedAndReleased(final long holder, final long other) {
-        table.acquire(on(0, holder).terms(0, 1_000, 0), now);
+        table.acquire(on(0, holder).arguments(0, 1_000, 0), now);
         final long request = requestId;
         final long token = answers.token;
-        table.acquire(on(0, other).terms(0, 1_000, 0), now);
-        table.renew(on(0, holder).terms(token, 2_000, 0), now);
-        table.acquire(on(0, holder).terms(0, 3_000, 0), now);
-        table.acquire(again(holder, request).terms(0, 1_000, 0), now + 1);
-        table.acquire(again(holder, request).terms(0, 1_001, 0), now + 1);
-        table.acquire(on(0, holder).terms(0, 1_000, 0).name(names, 0, 0), now + 1);
-        table.release(on(0, holder).terms(token, 0, 0), now + 1);
-        table.release(on(0, holder).terms(token, 0, 0), now + 1);
+        table.acquire(on(0, other).arguments(0, 1_000, 0), now);
+        table.renew(on(0, holder).arguments(token, 2_000, 0), now);
+        table.acquire(on(0, holder).arguments(0, 3_000, 0), now);
+        table.acquire(again(holder, request).arguments(0, 1_000, 0), now + 1);
+        table.acquire(again(holder, request).arguments(0, 1_001, 0), now + 1);
+        table.acquire(on(0, holder).arguments(0, 1_000, 0).name(names, 0, 0), now + 1);
+        table.release(on(0, holder).arguments(token, 0, 0), now + 1);
+        table.release(on(0, holder).arguments(token, 0, 0), now + 1);
         table.describe(on(0, other), now + 1);
     }
 
     private void handedOverAndExpired(final long holder, final long other) {
-        table.acquire(on(1, holder).terms(0, 1_000, 0), now);
+        table.acquire(on(1, holder).arguments(0, 1_000, 0), now);
         final long token = answers.token;
-        table.acquire(on(1, other).terms(0, 500, 5_000), now);
+        table.acquire(on(1, other).arguments(0, 500, 5_000), now);
         final long waiting = requestId;
-        table.acquire(on(1, other + 1).terms(0, 500, 400), now);
-        table.acquire(on(1, other).terms(0, 700, 5_000), now);
-        table.acquire(again(other, waiting).terms(0, 500, 5_000), now);
+        table.acquire(on(1, other + 1).arguments(0, 500, 400), now);
+        table.acquire(on(1, other).arguments(0, 700, 5_000), now);
+        table.acquire(again(other, waiting).arguments(0, 500, 5_000), now);
         table.sweep(now + 450, 100);
-        table.release(on(1, holder).terms(token, 0, 0), now + 450);
-        table.acquire(on(1, holder).terms(0, 1_000, 5_000), now + 500);
+        table.release(on(1, holder).arguments(token, 0, 0), now + 450);
+        table.acquire(on(1, holder).arguments(0, 1_000, 5_000), now + 500);
         table.sweep(now + 1_500, 100);
         table.sweep(now + 20_000, 100);
     }
 
     private void cancelledAndRevoked(final long holder, final long other) {
-        table.acquire(on(2, holder).terms(0, 1_000, 0), now + 20_000);
+        table.acquire(on(2, holder).arguments(0, 1_000, 0), now + 20_000);
         final long token = answers.token;
-        table.acquire(on(2, other).terms(0, 1_000, 5_000), now + 20_000);
+        table.acquire(on(2, other).arguments(0, 1_000, 5_000), now + 20_000);
         final long waiting = requestId;
         table.cancelWait(on(2, other).waitRequestId(waiting), now + 20_000);
         table.cancelWait(on(2, other).waitRequestId(requestId + 7), now + 20_000);
         requestId += 10;
         table.cancelWait(on(2, other).waitRequestId(requestId - 3), now + 20_000);
-        table.acquire(again(other, requestId - 3).terms(0, 1_000, 5_000), now + 20_000);
-        table.revoke(on(2, other + 1).terms(token, 0, 0), now + 20_000);
-        table.acquire(again(holder, requestId - 1_000).terms(0, 1_000, 0), now + 20_000);
+        table.acquire(again(other, requestId - 3).arguments(0, 1_000, 5_000), now + 20_000);
+        table.revoke(on(2, other + 1).arguments(token, 0, 0), now + 20_000);
+        table.acquire(again(holder, requestId - 1_000).arguments(0, 1_000, 0), now + 20_000);
     }
 
     /** The next command of a client. */

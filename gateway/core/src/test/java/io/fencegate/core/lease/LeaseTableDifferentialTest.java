@@ -122,7 +122,7 @@ final class LeaseTableDifferentialTest {
             table = table.snapshotAndRestore();
             return "snapshot";
         }
-        if (dice < 18 && !table.access().isOpen()) {
+        if (dice < 18 && !table.access().isUnrestricted()) {
             return changeRule();
         }
         if (dice < 24) {
@@ -157,7 +157,7 @@ final class LeaseTableDifferentialTest {
     /** Some may do something, and nobody everything. */
     private void beginRules() {
         for (final LeaseLaw law : List.of(table, twin)) {
-            law.access().found("root");
+            law.access().bootstrap("root");
         }
         for (int i = 0; i < 8; i++) {
             changeRule(true, random.nextInt(3), i % 4 == 0 ? "" : NAMES[random.nextInt(5)], 1 + random.nextInt(7));
@@ -376,7 +376,7 @@ final class LeaseTableDifferentialTest {
             final LeaseCommand command = new LeaseCommand()
                     .from(clientId, requestId)
                     .by(principal)
-                    .terms(token, ttlMs, waitMs)
+                    .arguments(token, ttlMs, waitMs)
                     .waitRequestId(waitRequestId)
                     .proven(proof, proof)
                     .name(borrowed, 2, borrowed.capacity() - 4);

@@ -37,7 +37,7 @@ final class LeaseTableTest {
             random.nextBytes(buffer.byteArray());
             buffer.setMemory(0, 20, (byte) 'a');
             command.from(wild[random.nextInt(7)], wild[random.nextInt(7)])
-                    .terms(wild[random.nextInt(7)], wild[random.nextInt(7)], wild[random.nextInt(7)])
+                    .arguments(wild[random.nextInt(7)], wild[random.nextInt(7)], wild[random.nextInt(7)])
                     .name(
                             random.nextInt(100) == 0 ? null : buffer,
                             bounds[random.nextInt(9)],
@@ -115,7 +115,7 @@ final class LeaseTableTest {
 
         assertEquals(10, table.sweep(1_000, 1), "the lease, and nine more waits of the one that gets it");
         assertEquals(100, table.waiters());
-        table.access().found("root");
+        table.access().bootstrap("root");
         assertEquals(10, table.sweep(2_000, 10), "waits of those whose right was taken");
         assertEquals(List.of(2, 90), List.of(table.leases(), table.waiters()));
         assertEquals(92, table.sweep(2_000, 5_000));
@@ -159,7 +159,7 @@ final class LeaseTableTest {
             final String name, final long client, final long request, final long ttlMs, final long waitMs) {
         final UnsafeBuffer borrowed = new UnsafeBuffer(name.getBytes(StandardCharsets.UTF_8));
         table.acquire(
-                new LeaseCommand().from(client, request).terms(0, ttlMs, waitMs).name(borrowed, 0, borrowed.capacity()),
+                new LeaseCommand().from(client, request).arguments(0, ttlMs, waitMs).name(borrowed, 0, borrowed.capacity()),
                 0);
         borrowed.setMemory(0, borrowed.capacity(), (byte) '?');
     }

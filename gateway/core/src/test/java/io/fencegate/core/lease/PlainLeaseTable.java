@@ -58,9 +58,9 @@ final class PlainLeaseTable implements LeaseLaw {
             answer(request, LeaseVerdict.GRANTED, lease);
         } else if (request.waitMs == 0) {
             answer(request, LeaseVerdict.DENIED, lease);
-        } else if (lease.queue.size() >= limits.now().waitersPerResource()) {
+        } else if (lease.queue.size() >= limits.current().waitersPerResource()) {
             answer(request, LeaseVerdict.TOO_MANY_WAITERS_FOR_RESOURCE, lease);
-        } else if (waits().size() >= limits.now().waiters()) {
+        } else if (waits().size() >= limits.current().waiters()) {
             answer(request, LeaseVerdict.TOO_MANY_WAITERS, lease);
         } else {
             lease.queue.add(request);
@@ -298,7 +298,7 @@ final class PlainLeaseTable implements LeaseLaw {
                 continue;
             }
             final boolean isLive = lease.deadlineMs > logTimeMs;
-            if (looks == page.looksMax() || isLive && (shown == page.leasesMax() || !show(lease, logTimeMs, visitor))) {
+            if (looks == page.scansMax() || isLive && (shown == page.leasesMax() || !show(lease, logTimeMs, visitor))) {
                 return bytes(last);
             }
             looks++;
@@ -349,14 +349,14 @@ final class PlainLeaseTable implements LeaseLaw {
         }
         Caller caller = callers.get(command.clientId());
         if (caller == null) {
-            final int most = limits.now().clients();
+            final int most = limits.current().clients();
             if (callers.size() >= most && (!forgetOne() || callers.size() >= most)) {
                 return refuse(command, LeaseVerdict.TOO_MANY_CLIENTS);
             }
             caller = new Caller();
             caller.id = command.clientId();
             caller.principal = command.principal();
-            caller.forgotten = command.requestId() - limits.now().answersPerClient();
+            caller.forgotten = command.requestId() - limits.current().answersPerClient();
             callers.put(caller.id, caller);
         }
         final String content = verb + " " + AnswerLog.describe(command);
@@ -427,7 +427,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     private void grantFree(final Asked request) {
-        if (leases.size() >= limits.now().leases()) {
+        if (leases.size() >= limits.current().leases()) {
             answer(request, LeaseVerdict.TOO_MANY_LEASES, null);
             return;
         }
@@ -535,7 +535,7 @@ final class PlainLeaseTable implements LeaseLaw {
         return callers.values().stream()
                 .filter(caller -> !isBusy(caller))
                 .min(Comparator.comparingLong(caller -> caller.touch))
-                .filter(caller -> now - caller.touchedMs >= limits.now().answersKeptMs())
+                .filter(caller -> now - caller.touchedMs >= limits.current().answersKeptMs())
                 .map(caller -> callers.remove(caller.id))
                 .isPresent();
     }
@@ -565,7 +565,7 @@ final class PlainLeaseTable implements LeaseLaw {
         request.deadlineMs = lease == null ? 0 : lease.deadlineMs;
         final Caller caller = request.caller;
         caller.answered.add(request);
-        for (int i = 0; i < 2 && caller.answered.size() > limits.now().answersPerClient(); i++) {
+        for (int i = 0; i < 2 && caller.answered.size() > limits.current().answersPerClient(); i++) {
             final Asked oldest = caller.answered.remove(0);
             caller.asked.remove(oldest.id);
             if (!caller.isForgotten(oldest.id)) {

@@ -38,7 +38,7 @@ final class PlainWatches {
             refuse(command, LeaseVerdict.REQUEST_MISMATCH);
         } else if (known != null && sessionId < known.session) {
             refuse(command, LeaseVerdict.REQUEST_TOO_OLD);
-        } else if (known == null && (watchers.size() >= limits.now().watches() || isFull(sessionId))) {
+        } else if (known == null && (watchers.size() >= limits.current().watches() || isFull(sessionId))) {
             refuse(command, LeaseVerdict.TOO_MANY_WATCHES);
         } else if (known != null && sessionId != known.session && isFull(sessionId)) {
             refuse(command, LeaseVerdict.TOO_MANY_WATCHES);
@@ -100,7 +100,7 @@ final class PlainWatches {
 
     private boolean isFull(final long sessionId) {
         return watchers.stream().filter(watcher -> watcher.session == sessionId).count()
-                >= limits.now().watchesPerSession();
+                >= limits.current().watchesPerSession();
     }
 
     private void end(final Predicate<Watcher> which) {

@@ -72,7 +72,7 @@ final class StateText implements LeaseStateVisitor {
     }
 
     @Override
-    public void onAnswer(
+    public void onResponse(
             final CommandKind kind,
             final LeaseCommand command,
             final LeaseVerdict verdict,

@@ -118,7 +118,7 @@ final class BatchPublisher implements Proposals {
     }
 
     @Override
-    public void onTurn(final long epochNs) {
+    public void onDutyCycle(final long epochNs) {
         timestampNs = epochNs;
     }
 

@@ -49,14 +49,14 @@ public final class Leadership {
             final LeaderMemory memory,
             final Settings settings,
             final Outlet responses,
-            final Tally tally,
+            final Tally counters,
             final BooleanSupplier isLowOnSpace) {
         state.checkEndsWithLog();
         this.state = state;
         memory.fences().copyFrom(state.fences());
         batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
-        final LawParts parts = new LawParts(memory.fences(), settings.sealer(), batches, acks, true, settings.scope());
-        rules = new LeaderRules(parts, batches, state.fences(), settings.limits(), responses, tally);
+        final LawParts context = new LawParts(memory.fences(), settings.sealer(), batches, acks, true, settings.scope());
+        rules = new LeaderRules(context, batches, state.fences(), settings.limits(), responses, counters);
         batches.requestBarrier();
     }
 

@@ -103,7 +103,7 @@ public final class Confirmations implements LongConsumer {
         if (isHeartbeatDue) {
             heartbeatMs = nowMs + HEARTBEAT_MS;
             connectPeers(nowMs);
-            answerStaleLeaders(nowMs);
+            notifyStaleLeaders(nowMs);
         }
         staleLeaders.onVoteTerm(voteTerm());
 
@@ -145,7 +145,7 @@ public final class Confirmations implements LongConsumer {
      * Reports this member's vote to the leaders that it refused. They must step down, or it would be out for their
      * whole term.
      */
-    private void answerStaleLeaders(final long nowMs) {
+    private void notifyStaleLeaders(final long nowMs) {
         for (int member = 0; member < peers.length; member++) {
             final long refusedTerm = staleLeaders.takeRefusedTerm(member);
             if (refusedTerm != QuorumTracker.NO_TERM && refusedTerm < voteTerm() && peers[member] != null) {

@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
 final class LeaderDuty implements ReplayBounds, Leader {
     private static final long OPEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final MemberParts parts;
+    private final MemberParts context;
     private final Replica replica;
     private final Consumer<String> progress;
     private final AtomicReference<CompletableFuture<LogPoint>> endRequested = new AtomicReference<>();
@@ -34,14 +34,14 @@ final class LeaderDuty implements ReplayBounds, Leader {
     private long endBarrier;
     private long term = QuorumTracker.NO_TERM;
     private LogSession session;
-    private long sessionBeganNs;
+    private long sessionStartNs;
     private Leadership leadership;
     private long inquiryBarrier;
     private volatile long acknowledgedPosition;
     private volatile boolean isServing;
 
-    LeaderDuty(final MemberParts parts, final Replica replica, final Consumer<String> progress) {
-        this.parts = parts;
+    LeaderDuty(final MemberParts context, final Replica replica, final Consumer<String> progress) {
+        this.context = context;
         this.replica = replica;
         this.progress = progress;
     }
@@ -49,9 +49,9 @@ final class LeaderDuty implements ReplayBounds, Leader {
     /** Follows elections, and takes confirmations. Call it before the event loop's duty cycle. */
     int beforeRequests(final Cluster cluster, final long writerSession, final long nowNs) {
         final long leadingTerm =
-                cluster.role() == Cluster.Role.LEADER ? parts.quorum().leadingTerm() : QuorumTracker.NO_TERM;
+                cluster.role() == Cluster.Role.LEADER ? context.quorum().leadingTerm() : QuorumTracker.NO_TERM;
         // A session can be closed while it connects, and is then never opened.
-        final boolean isStuck = session != null && leadership == null && nowNs - sessionBeganNs > OPEN_TIMEOUT_NS;
+        final boolean isStuck = session != null && leadership == null && nowNs - sessionStartNs > OPEN_TIMEOUT_NS;
         if (leadingTerm != term || isStuck || session != null && session.isLost()) {
             resign();
             term = leadingTerm;
@@ -60,11 +60,11 @@ final class LeaderDuty implements ReplayBounds, Leader {
             return 0;
         }
         if (session == null) {
-            session = new LogSession(cluster.aeron(), parts.sessions(), term);
-            sessionBeganNs = nowNs;
+            session = new LogSession(cluster.aeron(), context.authenticator(), term);
+            sessionStartNs = nowNs;
         }
         if (session.poll(nowNs)) {
-            parts.wakeConsensus().run();
+            context.wakeConsensus().run();
         }
         if (leadership == null && !session.isLost() && session.is(writerSession)) {
             leadership = replica.newLeadership();
@@ -77,7 +77,7 @@ final class LeaderDuty implements ReplayBounds, Leader {
         if (leadership == null) {
             return 0;
         }
-        return answerInquiry() + respondWithEnd() + leadership.flush(session);
+        return completeInquiry() + respondWithEnd() + leadership.flush(session);
     }
 
     /** Whether the event loop should read more requests before the next log entry is sent. */
@@ -131,7 +131,7 @@ final class LeaderDuty implements ReplayBounds, Leader {
         }
         final Future<LogPoint> end =
                 endRequested.updateAndGet(shared -> shared == null ? new CompletableFuture<>() : shared);
-        parts.wakeService().run();
+        context.wakeService().run();
         return end;
     }
 
@@ -152,7 +152,7 @@ final class LeaderDuty implements ReplayBounds, Leader {
     }
 
     private int acknowledge() {
-        final int batches = leadership.onConfirmed(parts.quorum().confirmedPosition(term));
+        final int batches = leadership.onConfirmed(context.quorum().confirmedPosition(term));
         if (leadership.acknowledgedPosition() > acknowledgedPosition) {
             acknowledgedPosition = leadership.acknowledgedPosition();
         }
@@ -165,7 +165,7 @@ final class LeaderDuty implements ReplayBounds, Leader {
     }
 
     /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */
-    private int answerInquiry() {
+    private int completeInquiry() {
         final ResourceInquiry inquiry = replica.agents().inquiry();
         if (!inquiry.isAsked()) {
             return 0;

@@ -9,7 +9,7 @@ import io.fencegate.storage.GatewayConfig;
  *
  * @param config the gateway's settings
  * @param quorum the state of the confirmations
- * @param sessions the credentials for the log
+ * @param authenticator the credentials for the log
  * @param disk watches the free space
  * @param wakeService ends the service thread's sleep
  * @param wakeConsensus ends the sleep of the thread that runs the consensus module and the media driver
@@ -18,7 +18,7 @@ import io.fencegate.storage.GatewayConfig;
 public record MemberParts(
         GatewayConfig config,
         QuorumState quorum,
-        OwnSessions sessions,
+        OwnSessions authenticator,
         DiskWatch disk,
         Runnable wakeService,
         Runnable wakeConsensus,

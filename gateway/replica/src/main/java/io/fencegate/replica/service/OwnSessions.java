@@ -13,7 +13,7 @@ import java.security.SecureRandom;
  * <p>The consensus module's thread authenticates; the service thread supplies the credentials.
  */
 public final class OwnSessions implements Authenticator, CredentialsSupplier {
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
     private static final int SECRET_LENGTH = 16;
 
     private final byte[] secret = new byte[SECRET_LENGTH];
@@ -34,7 +34,7 @@ public final class OwnSessions implements Authenticator, CredentialsSupplier {
     public void onConnectedSession(final SessionProxy session, final long nowMs) {
         // A member that copies the log comes through the consensus port, and has no session ID.
         if (session.sessionId() < 0 || session.sessionId() == admittedSessionId) {
-            session.authenticate(NOTHING);
+            session.authenticate(EMPTY);
         } else {
             session.reject();
         }
@@ -57,6 +57,6 @@ public final class OwnSessions implements Authenticator, CredentialsSupplier {
 
     @Override
     public byte[] onChallenge(final byte[] encodedChallenge) {
-        return NOTHING;
+        return EMPTY;
     }
 }

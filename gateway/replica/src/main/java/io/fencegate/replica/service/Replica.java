@@ -26,7 +26,7 @@ import org.agrona.concurrent.Agent;
  * <p>Opened and used by the service thread, and closed after that thread has ended.
  */
 final class Replica implements AutoCloseable {
-    private final MemberParts parts;
+    private final MemberParts context;
     private final GatewayConfig config;
     private final GatewayAgents agents;
     private final Agent waker;
@@ -36,11 +36,11 @@ final class Replica implements AutoCloseable {
     private MemberJournal memberJournal;
     private ReplicaState state;
 
-    Replica(final MemberParts parts) {
-        this.parts = parts;
-        config = parts.config();
-        agents = new GatewayAgents(config, parts.failStop(), parts.wakeConsensus());
-        waker = agents.waker(parts.wakeService());
+    Replica(final MemberParts context) {
+        this.context = context;
+        config = context.config();
+        agents = new GatewayAgents(config, context.failStop(), context.wakeConsensus());
+        waker = agents.waker(context.wakeService());
     }
 
     /** Recovers or copies the journal, and lets clients connect. {@code idle} is the service thread's pause. */
@@ -67,7 +67,7 @@ final class Replica implements AutoCloseable {
         agents.connect();
         agents.line().standBy();
         agents.startBackground(journal, memberJournal.toSync(), bounds);
-        agents.runPeriodically(parts.disk(), DiskWatch.INTERVAL_MS);
+        agents.runPeriodically(context.disk(), DiskWatch.INTERVAL_MS);
         agents.listen();
     }
 
@@ -75,7 +75,7 @@ final class Replica implements AutoCloseable {
     Leadership newLeadership() {
         // Again, because a member without fences has nothing to compare its settings with at its start.
         checkScope();
-        final GatewayFacts facts = new GatewayFacts(
+        final GatewayFacts info = new GatewayFacts(
                 journal.identity(),
                 journal.generation(),
                 config.fences().payloadLengthMax(),
@@ -84,9 +84,9 @@ final class Replica implements AutoCloseable {
                 state,
                 leaderMemory,
                 new Leadership.Settings(agents.sealer(), config.sessions(), config.scope()),
-                agents.line().responses(facts, journal.reader(), fences),
+                agents.line().responses(info, journal.reader(), fences),
                 agents.counters(),
-                parts.quorum()::isLowOnSpace);
+                context.quorum()::isLowOnSpace);
     }
 
     int wakeAgents() {

@@ -38,7 +38,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private static final int CYCLES_PER_BATCH = 16;
 
     private final LogAdapter log = new LogAdapter();
-    private final MemberParts parts;
+    private final MemberParts context;
     private final Supplier<Peers> peers;
     private final JournalSeeding.Start start;
     private final Consumer<String> progress;
@@ -46,7 +46,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private final LeaderDuty leader;
     private final PeersFile peersFile;
     private Cluster cluster;
-    private EventLoopAgent line;
+    private EventLoopAgent eventLoop;
     private JournalServer server;
     private volatile JournalSeeding seeding;
     private volatile boolean isCancelled;
@@ -65,17 +65,17 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
      * @param progress receives one-line notices
      */
     public ReplicaService(
-            final MemberParts parts,
+            final MemberParts context,
             final Supplier<Peers> peers,
             final JournalSeeding.Start start,
             final Consumer<String> progress) {
-        this.parts = parts;
+        this.context = context;
         this.peers = peers;
         this.start = start;
         this.progress = progress;
-        replica = new Replica(parts);
-        leader = new LeaderDuty(parts, replica, progress);
-        peersFile = new PeersFile(parts.config().journal().directory());
+        replica = new Replica(context);
+        leader = new LeaderDuty(context, replica, progress);
+        peersFile = new PeersFile(context.config().journal().directory());
     }
 
     /** {@return whether the journal is open and clients can connect; any thread} */
@@ -108,16 +108,16 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         final Peers members = peers.get();
         server = new JournalServer(
                 members.addresses().get(members.memberId()),
-                new MemberJournalFiles(parts.config().journal().directory()),
+                new MemberJournalFiles(context.config().journal().directory()),
                 members.clusterId());
-        seeding = new JournalSeeding(DiskWatch.withLowerReserve(parts.config().journal()), members, start, progress);
+        seeding = new JournalSeeding(DiskWatch.withLowerReserve(context.config().journal()), members, start, progress);
         if (isCancelled) {
             seeding.close();
         }
         replica.open(seeding, snapshot.point(), leader, this::idle);
         server.offer(replica.journal(), start.partition(), leader);
         peersFile.write(members);
-        line = replica.agents().line();
+        eventLoop = replica.agents().line();
         isOpen = true;
     }
 
@@ -160,12 +160,12 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         int cycles = 0;
         int cycleWork;
         do {
-            cycleWork = line.doWork();
+            cycleWork = eventLoop.doWork();
             work += cycleWork;
         } while (cycleWork > 1 && ++cycles < CYCLES_PER_BATCH && leader.wantsMoreRequests());
         work += leader.afterRequests();
         if (work > 0) {
-            parts.wakeConsensus().run();
+            context.wakeConsensus().run();
         }
         replica.journal().syncIfDue(nowNs);
         return work + replica.wakeAgents();
@@ -213,13 +213,13 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
 
     /** Lets a follower confirm, once it knows that both its log and its journal are the leader's. */
     private void reportChecked() {
-        if (!hasCaughtUp && cluster.logPosition() >= parts.quorum().joinPosition()) {
+        if (!hasCaughtUp && cluster.logPosition() >= context.quorum().joinPosition()) {
             // The journal was opened before the leader reported that position, so the log has now delivered all of it.
             replica.state().checkEndsWithLog();
             hasCaughtUp = true;
         }
         if (hasCaughtUp) {
-            parts.quorum().onChecked(batchPosition);
+            context.quorum().onChecked(batchPosition);
         }
     }
 

@@ -54,7 +54,7 @@ public final class AckTracker implements SyncProgress {
     }
 
     @Override
-    public void want(final long wanted) {
+    public void requestSync(final long requested) {
         // Every batch is replicated anyway.
     }
 

@@ -29,21 +29,21 @@ public final class LeaderRules implements GatewayRules {
     /**
      * Creates the rules for one period of leadership.
      *
-     * @param parts a copy of the committed table, with {@code proposals} as recorder and an {@link AckTracker}
+     * @param context a copy of the committed table, with {@code proposals} as recorder and an {@link AckTracker}
      * @param committed the table of the member's journal
      * @param responses sends the responses that are ready
      */
     public LeaderRules(
-            final LawParts parts,
+            final LawParts context,
             final Proposals proposals,
             final FenceTable committed,
             final SessionLimits limits,
             final Outlet responses,
-            final Tally tally) {
+            final Tally counters) {
         this.proposals = proposals;
         this.committed = committed;
         this.responses = responses;
-        rules = new ServingRules(parts, limits, this::onResponse, tally);
+        rules = new ServingRules(context, limits, this::onResponse, counters);
     }
 
     @Override
@@ -92,13 +92,13 @@ public final class LeaderRules implements GatewayRules {
     }
 
     /** Only the committed table has locators. Its last record is the one that the read found, or a newer one. */
-    private Outlet.Result onResponse(final Session session, final Answer answer, final long durablePosition) {
-        if (answer.kind() == AnswerKind.LAST_RECORD && answer.record().locator() == 0) {
-            answer.refreshLastRecord(committed);
-            if (answer.record().position() > durablePosition) {
+    private Outlet.Result onResponse(final Session session, final Answer response, final long durablePosition) {
+        if (response.kind() == AnswerKind.LAST_RECORD && response.record().locator() == 0) {
+            response.refreshLastRecord(committed);
+            if (response.record().position() > durablePosition) {
                 return Outlet.Result.WAITS;
             }
         }
-        return responses.onAnswer(session, answer, durablePosition);
+        return responses.onAnswer(session, response, durablePosition);
     }
 }

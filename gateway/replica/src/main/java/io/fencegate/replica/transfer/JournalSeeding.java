@@ -59,7 +59,7 @@ public final class JournalSeeding implements AutoCloseable {
     private int failures;
     private String defect;
     private boolean isOnlyBehind;
-    private boolean hasTriedTakeBack;
+    private boolean hasTriedRestore;
 
     /**
      * The options of a member's start.
@@ -148,7 +148,7 @@ public final class JournalSeeding implements AutoCloseable {
     }
 
     private void obtain(final long positionMin, final Supplier<RecoveryHandler> handlers) {
-        final List<Offer> offers = askPeers();
+        final List<Offer> offers = queryPeers();
         final List<Offer> donors = offers.stream()
                 .filter(offer -> offer.position() >= Math.max(1, positionMin))
                 .sorted(Offer.BEST_FIRST)
@@ -161,7 +161,7 @@ public final class JournalSeeding implements AutoCloseable {
             copyFrom(donors.get(failures % donors.size()).memberId(), handlers);
         } else if (isNew && peers.memberId() == 0) {
             create();
-        } else if (isNew || !tryTakeBack(positionMin)) {
+        } else if (isNew || !tryRestore(positionMin)) {
             report(isNew ? "is waiting for member 0 to create the journal, which needs --floor" : waitingNotice());
             LockSupport.parkNanos(RETRY_NS);
         }
@@ -174,12 +174,12 @@ public final class JournalSeeding implements AutoCloseable {
                 + ADVICE;
     }
 
-    private boolean tryTakeBack(final long positionMin) {
-        if (hasTriedTakeBack || files.hasJournal()) {
+    private boolean tryRestore(final long positionMin) {
+        if (hasTriedRestore || files.hasJournal()) {
             return false;
         }
-        hasTriedTakeBack = true;
-        if (!files.tryTakeBack(ownRole(), positionMin)) {
+        hasTriedRestore = true;
+        if (!files.tryRestore(ownRole(), positionMin)) {
             return false;
         }
         defect = null;
@@ -187,7 +187,7 @@ public final class JournalSeeding implements AutoCloseable {
         return true;
     }
 
-    private List<Offer> askPeers() {
+    private List<Offer> queryPeers() {
         final List<Offer> offers = new ArrayList<>();
         for (int member = 0; member < peers.addresses().size(); member++) {
             if (member != peers.memberId()) {
@@ -263,16 +263,16 @@ public final class JournalSeeding implements AutoCloseable {
 
     /** Uses a temporary directory, so that an interrupted first start leaves no sign of a history. */
     private void create() {
-        final Path draft = JournalDirectory.fresh(files.journal());
-        IoUtil.delete(draft.toFile(), false);
+        final Path temporary = JournalDirectory.fresh(files.journal());
+        IoUtil.delete(temporary.toFile(), false);
         if (!start.floor().isTold()) {
             throw new UnfitMemberException("no member has a journal, so fences may have been lost. If this cluster is"
                     + " new, start member 0 once with --floor 0. Otherwise use --floor TOKEN with a newly issued"
                     + " token, or import a journal");
         }
-        Journal.open(smallJournalIn(draft), start.floor(), new NothingToRecover())
+        Journal.open(smallJournalIn(temporary), start.floor(), new NothingToRecover())
                 .close();
-        files.install(draft, ownRole());
+        files.install(temporary, ownRole());
     }
 
     private JournalConfig smallJournalIn(final Path directory) {

@@ -97,7 +97,7 @@ public record MemberJournalFiles(Path journal) {
      * Restores a journal that an earlier release gave up without a replacement, if it verifies and is long enough.
      * Returns whether it did.
      */
-    boolean tryTakeBack(final JournalRole role, final long positionMin) {
+    boolean tryRestore(final JournalRole role, final long positionMin) {
         if (!JournalRole.of(damaged()).equals(role)) {
             return false;
         }

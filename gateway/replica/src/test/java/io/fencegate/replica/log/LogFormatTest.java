@@ -136,7 +136,7 @@ class LogFormatTest implements ReplicaJournal {
     }
 
     private void proposeFence() {
-        leader.onTurn(0x33);
+        leader.onDutyCycle(0x33);
         leader.appendFenceRaised(0, new OpenRequest().name(text("a"), 0, 1).grant(7, 8, 0));
     }
 

@@ -23,7 +23,7 @@ public record Charter(int members, long tickMs, LeaseLimits limits) {
     public static final int RULES_VERSION = 1;
 
     /** Part of every digest in existing logs, so it never changes: newer versions come with a {@link FeatureLevel}. */
-    private static final int FOUNDING_PROTOCOL_VERSION = 1;
+    private static final int BOOTSTRAP_PROTOCOL_VERSION = 1;
 
     private static final String ALGORITHM = "SHA-256";
 
@@ -46,6 +46,6 @@ public record Charter(int members, long tickMs, LeaseLimits limits) {
                 + limits.waitersPerResource() + " waiters=" + limits.waiters() + " clients=" + limits.clients()
                 + " watches=" + limits.watches() + " watchesPerSession=" + limits.watchesPerSession()
                 + " answersPerClient=" + limits.answersPerClient() + " answersKeptMs=" + limits.answersKeptMs()
-                + " rules=" + RULES_VERSION + " protocol=" + FOUNDING_PROTOCOL_VERSION;
+                + " rules=" + RULES_VERSION + " protocol=" + BOOTSTRAP_PROTOCOL_VERSION;
     }
 }

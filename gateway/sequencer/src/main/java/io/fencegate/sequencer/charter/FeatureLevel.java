@@ -93,7 +93,7 @@ public final class FeatureLevel {
     public void raise(final int logged) {
         if (logged > SUPPORTED) {
             throw new UnfitNodeException(
-                    UnfitNodeException.Difference.CHARTER,
+                    UnfitNodeException.Difference.CONFIGURATION,
                     "the cluster uses features that this release cannot apply: featureLevel=" + logged + " supported="
                             + SUPPORTED + "; upgrade this node to the release of the other members");
         }

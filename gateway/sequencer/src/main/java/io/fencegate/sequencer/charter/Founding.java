@@ -12,20 +12,20 @@ import io.fencegate.sequencer.counters.SequencerCounters;
  * <p>Its state comes only from the log. Runs on the service thread.
  */
 public final class Founding {
-    private final Charter charter;
+    private final Charter config;
     private final SequencerCounters counters;
     private final long timerId;
-    private boolean isFounded;
+    private boolean isBootstrapped;
 
-    public Founding(final Charter charter, final SequencerCounters counters) {
-        this.charter = charter;
+    public Founding(final Charter config, final SequencerCounters counters) {
+        this.config = config;
         this.counters = counters;
-        timerId = FoundingTimer.CHARTER.id(charter.digest());
+        timerId = FoundingTimer.CONFIG.id(config.digest());
     }
 
     /** Returns whether the log has recorded the bootstrap configuration. */
-    public boolean isFounded() {
-        return isFounded;
+    public boolean isBootstrapped() {
+        return isBootstrapped;
     }
 
     /** Returns the 62-bit digest of this node's configuration, which equals the cluster's after bootstrap. */
@@ -35,7 +35,7 @@ public final class Founding {
 
     /** Proposes this node's configuration, unless the cluster is already bootstrapped. */
     public void onNewTerm(final Cluster cluster, final long timestamp) {
-        if (!isFounded) {
+        if (!isBootstrapped) {
             FoundingTimer.schedule(cluster, timerId, timestamp);
         }
     }
@@ -46,12 +46,12 @@ public final class Founding {
      * @throws UnfitNodeException if it bootstraps the cluster with a configuration that differs from this node's
      */
     public void onFired(final Cluster cluster, final long firedId) {
-        if (isFounded) {
+        if (isBootstrapped) {
             counters.onFoundingIgnored();
             return;
         }
-        compare(FoundingTimer.value(firedId));
-        found();
+        checkDigest(FoundingTimer.value(firedId));
+        markBootstrapped();
         // A later term may have scheduled this node's timer again.
         FoundingTimer.cancel(cluster, timerId);
     }
@@ -61,30 +61,30 @@ public final class Founding {
      *
      * @throws UnfitNodeException if the snapshot's bootstrap configuration differs from this node's
      */
-    public void restore(final boolean wasFounded, final long digest) {
-        if (wasFounded) {
-            compare(digest);
-            found();
+    public void restore(final boolean wasBootstrapped, final long digest) {
+        if (wasBootstrapped) {
+            checkDigest(digest);
+            markBootstrapped();
         }
     }
 
     /** Returns the exception for a configuration mismatch. Its message lists this node's values. */
-    public UnfitNodeException unfit() {
+    public UnfitNodeException mismatchError() {
         return new UnfitNodeException(
-                Difference.CHARTER,
-                "this node's settings differ from the cluster's bootstrap configuration: " + charter
+                Difference.CONFIGURATION,
+                "this node's settings differ from the cluster's bootstrap configuration: " + config
                         + "; use the same settings as the other nodes, or create a new cluster. To change the"
                         + " limits of an existing cluster, use fencegate limits");
     }
 
-    private void compare(final long digest) {
+    private void checkDigest(final long digest) {
         if (digest != digest()) {
-            throw unfit();
+            throw mismatchError();
         }
     }
 
-    private void found() {
-        isFounded = true;
+    private void markBootstrapped() {
+        isBootstrapped = true;
         counters.onFounded();
     }
 }

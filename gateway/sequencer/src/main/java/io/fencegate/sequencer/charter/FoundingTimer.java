@@ -18,16 +18,16 @@ public enum FoundingTimer {
     /** Carries the upper bits of the first seal key's fingerprint. */
     KEY(0),
     /** Carries the digest of the bootstrap configuration. Commands are refused until it fires. */
-    CHARTER(1);
+    CONFIG(1);
 
     static final int VALUE_BITS = 62;
 
     private static final long VALUE_MASK = ~0L >>> (Long.SIZE - VALUE_BITS);
 
-    private final long mark;
+    private final long idPrefix;
 
     FoundingTimer(final long kind) {
-        mark = Long.MIN_VALUE | kind << VALUE_BITS;
+        idPrefix = Long.MIN_VALUE | kind << VALUE_BITS;
     }
 
     /** Returns the kind of a timer, or null if it is not a bootstrap timer. */
@@ -35,12 +35,12 @@ public enum FoundingTimer {
         if (timerId >= 0) {
             return null;
         }
-        return (timerId & ~VALUE_MASK) == KEY.mark ? KEY : CHARTER;
+        return (timerId & ~VALUE_MASK) == KEY.idPrefix ? KEY : CONFIG;
     }
 
     /** Returns the timer ID that carries a 62-bit value. */
     long id(final long value) {
-        return mark | value;
+        return idPrefix | value;
     }
 
     /** Returns the value that a timer ID carries. */

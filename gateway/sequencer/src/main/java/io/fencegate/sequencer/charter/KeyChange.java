@@ -13,7 +13,7 @@ import io.fencegate.core.grant.SealKey.Action;
  */
 public record KeyChange(long clientId, long requestId, Action action, long fingerprint, long revision, long mac) {
     /** Returns whether this is a retry of the other command, which may be null. */
-    boolean repeats(final KeyChange other) {
+    boolean isRetryOf(final KeyChange other) {
         return other != null
                 && clientId == other.clientId
                 && requestId == other.requestId

@@ -20,12 +20,12 @@ import java.util.function.LongPredicate;
  * <p>Its replicated state comes only from the log. Runs on the service thread.
  */
 public final class KeyKeeper {
-    private static final int UNSEEN_BITS = Long.SIZE - FoundingTimer.VALUE_BITS;
+    private static final int OMITTED_BITS = Long.SIZE - FoundingTimer.VALUE_BITS;
 
     private final SealKey.Source file;
     private final Sealer sealer = Sealer.none();
     private final SequencerCounters counters;
-    private List<SealKey> known;
+    private List<SealKey> loaded;
     private LiveKeys live = LiveKeys.NONE;
 
     /**
@@ -37,7 +37,7 @@ public final class KeyKeeper {
     public KeyKeeper(final SealKey.Source file, final SequencerCounters counters) {
         this.file = file;
         this.counters = counters;
-        known = file.read();
+        loaded = file.read();
     }
 
     /** Returns the sealer, which always uses the current live keys. Only the service thread may use it. */
@@ -52,8 +52,8 @@ public final class KeyKeeper {
 
     /** Proposes this node's newest key, if it has one and no key is live. */
     public void onNewTerm(final Cluster cluster, final long timestamp) {
-        if (live.fingerprints().isEmpty() && !known.isEmpty()) {
-            FoundingTimer.schedule(cluster, proposal(), timestamp);
+        if (live.fingerprints().isEmpty() && !loaded.isEmpty()) {
+            FoundingTimer.schedule(cluster, proposalTimerId(), timestamp);
         }
     }
 
@@ -69,11 +69,11 @@ public final class KeyKeeper {
         }
         final long bits = FoundingTimer.value(timerId);
         final SealKey key = find(
-                fingerprint -> fingerprint >>> UNSEEN_BITS == bits,
+                fingerprint -> fingerprint >>> OMITTED_BITS == bits,
                 // The timer ID has no room for all bits of the last digit.
-                String.format("%016x", bits << UNSEEN_BITS).substring(0, 15) + "?");
-        take(live.founded(key.fingerprint()));
-        FoundingTimer.cancel(cluster, proposal());
+                String.format("%016x", bits << OMITTED_BITS).substring(0, 15) + "?");
+        activate(live.withFirstKey(key.fingerprint()));
+        FoundingTimer.cancel(cluster, proposalTimerId());
     }
 
     /**
@@ -86,9 +86,9 @@ public final class KeyKeeper {
     public LeaseVerdict change(final KeyChange change, final long logPosition) {
         final boolean hasMac =
                 sealer.verifiesChange(change.mac(), change.action(), change.fingerprint(), change.revision());
-        final LeaseVerdict refusal = live.refusal(change, hasMac);
+        final LeaseVerdict refusal = live.validate(change, hasMac);
         if (refusal == null) {
-            take(live.after(change, logPosition));
+            activate(live.apply(change, logPosition));
         }
         return refusal;
     }
@@ -99,10 +99,10 @@ public final class KeyKeeper {
      * @throws UnfitNodeException if this node lacks one of them
      */
     public void restore(final LiveKeys restored) {
-        take(restored);
+        activate(restored);
     }
 
-    private void take(final LiveKeys next) {
+    private void activate(final LiveKeys next) {
         sealer.rekey(next.fingerprints().stream()
                 .map(live -> find(fingerprint -> fingerprint == live, String.format("%016x", live)))
                 .toList());
@@ -110,24 +110,24 @@ public final class KeyKeeper {
         counters.onKeys(next.revision(), next.fingerprints());
     }
 
-    private long proposal() {
-        return FoundingTimer.KEY.id(known.get(known.size() - 1).fingerprint() >>> UNSEEN_BITS);
+    private long proposalTimerId() {
+        return FoundingTimer.KEY.id(loaded.get(loaded.size() - 1).fingerprint() >>> OMITTED_BITS);
     }
 
     private SealKey find(final LongPredicate isWanted, final String name) {
-        SealKey key = known(isWanted);
+        SealKey key = findLoaded(isWanted);
         if (key == null) {
-            known = readAgain(name);
-            key = known(isWanted);
+            loaded = reload(name);
+            key = findLoaded(isWanted);
         }
         if (key == null) {
-            throw unfit(name, "keysInFile=" + known.size());
+            throw missingKeyError(name, "keysInFile=" + loaded.size());
         }
         return key;
     }
 
-    private SealKey known(final LongPredicate isWanted) {
-        for (final SealKey key : known) {
+    private SealKey findLoaded(final LongPredicate isWanted) {
+        for (final SealKey key : loaded) {
             if (isWanted.test(key.fingerprint())) {
                 return key;
             }
@@ -135,15 +135,15 @@ public final class KeyKeeper {
         return null;
     }
 
-    private List<SealKey> readAgain(final String name) {
+    private List<SealKey> reload(final String name) {
         try {
             return file.read();
         } catch (final RuntimeException unreadable) {
-            throw unfit(name, "reason=" + unreadable.getMessage());
+            throw missingKeyError(name, "reason=" + unreadable.getMessage());
         }
     }
 
-    private static UnfitNodeException unfit(final String name, final String detail) {
+    private static UnfitNodeException missingKeyError(final String name, final String detail) {
         return new UnfitNodeException(
                 Difference.KEY,
                 "the cluster seals with a key that this node does not have: fingerprint=" + name + " " + detail

@@ -26,10 +26,10 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
     /** Validates the values and copies the list. */
     public LiveKeys {
         fingerprints = List.copyOf(fingerprints);
-        final boolean isTwice = fingerprints.stream().distinct().count() < fingerprints.size();
-        if (fingerprints.size() > KEYS_MAX || isTwice || fingerprints.isEmpty() != (revision == 0)) {
+        final boolean hasDuplicates = fingerprints.stream().distinct().count() < fingerprints.size();
+        if (fingerprints.size() > KEYS_MAX || hasDuplicates || fingerprints.isEmpty() != (revision == 0)) {
             throw new IllegalStateException("invalid set of live keys: revision=" + revision + " keys="
-                    + fingerprints.size() + " duplicates=" + isTwice);
+                    + fingerprints.size() + " duplicates=" + hasDuplicates);
         }
     }
 
@@ -39,8 +39,8 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
      * @param hasMac whether its MAC was computed with the newest live key
      * @return the first refusal that applies, or null if the change is valid or is a retry of the latest one
      */
-    LeaseVerdict refusal(final KeyChange change, final boolean hasMac) {
-        if (change.repeats(last)) {
+    LeaseVerdict validate(final KeyChange change, final boolean hasMac) {
+        if (change.isRetryOf(last)) {
             return null;
         }
         if (change.revision() != revision) {
@@ -63,7 +63,7 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
     }
 
     /** Returns the state in which this is the first live key. */
-    LiveKeys founded(final long fingerprint) {
+    LiveKeys withFirstKey(final long fingerprint) {
         return new LiveKeys(1, List.of(fingerprint), 0, null);
     }
 
@@ -72,8 +72,8 @@ public record LiveKeys(long revision, List<Long> fingerprints, long retirementPo
      *
      * @param logPosition the log position after the command
      */
-    LiveKeys after(final KeyChange change, final long logPosition) {
-        if (change.repeats(last)) {
+    LiveKeys apply(final KeyChange change, final long logPosition) {
+        if (change.isRetryOf(last)) {
             return this;
         }
         final List<Long> live = new ArrayList<>(fingerprints);

@@ -8,21 +8,21 @@ public final class UnfitNodeException extends RuntimeException {
     /** What does not match. */
     public enum Difference {
         /** The node's limits, tick interval or member count differ, or it does not support the feature level. */
-        CHARTER,
+        CONFIGURATION,
         /** The node lacks a live seal key. */
         KEY
     }
 
     private static final long serialVersionUID = 1L;
 
-    private final Difference difference;
+    private final Difference mismatch;
 
-    UnfitNodeException(final Difference difference, final String fact) {
-        super(fact);
-        this.difference = difference;
+    UnfitNodeException(final Difference mismatch, final String message) {
+        super(message);
+        this.mismatch = mismatch;
     }
 
-    public Difference difference() {
-        return difference;
+    public Difference mismatch() {
+        return mismatch;
     }
 }

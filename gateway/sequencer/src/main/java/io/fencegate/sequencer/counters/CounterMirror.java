@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class CounterMirror {
     private final int memberId;
-    private final List<Cell> cells = new ArrayList<>();
+    private final List<Cell> mirroredCounters = new ArrayList<>();
     private Cluster cluster;
     private Aeron aeron;
 
@@ -34,8 +34,8 @@ public final class CounterMirror {
         add(SequencerCountersDescriptor.LEASE_EVENTS_TYPE_ID, "lease events", counters::leaseEvents);
         add(SequencerCountersDescriptor.EGRESS_FAILURES_TYPE_ID, "egress failures", counters::egressFailures);
         add(SequencerCountersDescriptor.WATCHES_DROPPED_TYPE_ID, "watches dropped", counters::watchesDropped);
-        add(SequencerCountersDescriptor.FOUNDED_TYPE_ID, "founded", () -> counters.isFounded() ? 1 : 0);
-        add(SequencerCountersDescriptor.FOUNDINGS_IGNORED_TYPE_ID, "foundings ignored", counters::foundingsIgnored);
+        add(SequencerCountersDescriptor.BOOTSTRAPPED_TYPE_ID, "founded", () -> counters.isFounded() ? 1 : 0);
+        add(SequencerCountersDescriptor.BOOTSTRAPS_IGNORED_TYPE_ID, "foundings ignored", counters::foundingsIgnored);
         add(SequencerCountersDescriptor.SESSIONS_TYPE_ID, "sessions", counters::sessions);
         add(SequencerCountersDescriptor.SESSIONS_REFUSED_TYPE_ID, "sessions refused", counters::sessionsRefused);
         add(SequencerCountersDescriptor.LOGINS_REFUSED_TYPE_ID, "logins refused", counters::loginsRefused);
@@ -43,7 +43,7 @@ public final class CounterMirror {
             if (verdict.isRefusal()) {
                 final String label = "refusals: verdict=" + verdict;
                 final int typeId = SequencerCountersDescriptor.REFUSALS_TYPE_ID;
-                cells.add(new Cell(typeId, verdict.code(), label, () -> counters.refusals(verdict)));
+                mirroredCounters.add(new Cell(typeId, verdict.code(), label, () -> counters.refusals(verdict)));
             }
         }
         for (final LeaseLimit limit : LeaseLimit.values()) {
@@ -53,8 +53,8 @@ public final class CounterMirror {
         add(SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID, "keys revision", counters::keysRevision);
         add(SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID, "feature level", counters::featureLevel);
         final int typeId = SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID;
-        cells.add(new Cell(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));
-        cells.add(new Cell(typeId, 1, "key fingerprint: older", () -> counters.keyFingerprint(1)));
+        mirroredCounters.add(new Cell(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));
+        mirroredCounters.add(new Cell(typeId, 1, "key fingerprint: older", () -> counters.keyFingerprint(1)));
     }
 
     /** Requests the counters from the cluster's media driver, without waiting for them. */
@@ -62,8 +62,8 @@ public final class CounterMirror {
         cluster = startedCluster;
         try {
             aeron = cluster.aeron();
-            for (final Cell cell : cells) {
-                cell.ask();
+            for (final Cell mirrored : mirroredCounters) {
+                mirrored.request();
             }
         } catch (final RuntimeException e) {
             report(e);
@@ -73,18 +73,18 @@ public final class CounterMirror {
     /** Copies the values that have changed, and returns their number. */
     public int poll() {
         int work = 0;
-        for (int i = 0; i < cells.size(); i++) {
-            work += cells.get(i).poll();
+        for (int i = 0; i < mirroredCounters.size(); i++) {
+            work += mirroredCounters.get(i).poll();
         }
         return work;
     }
 
     private void add(final int typeId, final String label, final LongSupplier value) {
-        cells.add(new Cell(typeId, 0, label, value));
+        mirroredCounters.add(new Cell(typeId, 0, label, value));
     }
 
     private void addLimit(final int code, final String name, final LongSupplier value) {
-        cells.add(new Cell(SequencerCountersDescriptor.LIMIT_TYPE_ID, code, "limit: name=" + name, value));
+        mirroredCounters.add(new Cell(SequencerCountersDescriptor.LIMIT_TYPE_ID, code, "limit: name=" + name, value));
     }
 
     private void report(final RuntimeException failure) {
@@ -97,15 +97,15 @@ public final class CounterMirror {
 
     /** One Aeron counter and the source of its value. The counter may be pending, available or closed. */
     private final class Cell {
-        private static final long NOT_ASKED = Aeron.NULL_VALUE;
+        private static final long NOT_REQUESTED = Aeron.NULL_VALUE;
 
         private final int typeId;
         private final int code;
         private final String label;
         private final LongSupplier value;
-        private long registrationId = NOT_ASKED;
+        private long registrationId = NOT_REQUESTED;
         private Counter counter;
-        private long shown;
+        private long published;
 
         Cell(final int typeId, final int code, final String label, final LongSupplier value) {
             this.typeId = typeId;
@@ -114,7 +114,7 @@ public final class CounterMirror {
             this.value = value;
         }
 
-        void ask() {
+        void request() {
             final UnsafeBuffer key = new UnsafeBuffer(new byte[SequencerCountersDescriptor.KEY_LENGTH]);
             key.putInt(SequencerCountersDescriptor.MEMBER_ID_OFFSET, memberId);
             key.putInt(SequencerCountersDescriptor.CODE_OFFSET, code);
@@ -124,26 +124,26 @@ public final class CounterMirror {
         }
 
         int poll() {
-            if (counter == null && !isGiven()) {
+            if (counter == null && !tryResolve()) {
                 return 0;
             }
-            final long now = value.getAsLong();
-            if (now == shown || counter.isClosed()) {
+            final long current = value.getAsLong();
+            if (current == published || counter.isClosed()) {
                 return 0;
             }
-            counter.setRelease(now);
-            shown = now;
+            counter.setRelease(current);
+            published = current;
             return 1;
         }
 
-        private boolean isGiven() {
-            if (registrationId == NOT_ASKED) {
+        private boolean tryResolve() {
+            if (registrationId == NOT_REQUESTED) {
                 return false;
             }
             try {
                 counter = aeron.getCounter(registrationId);
             } catch (final RuntimeException e) {
-                registrationId = NOT_ASKED;
+                registrationId = NOT_REQUESTED;
                 report(e);
             }
             return counter != null;

@@ -27,8 +27,8 @@ public final class SequencerCounters implements LoginCounters {
     private final AtomicInteger featureLevel = new AtomicInteger(1);
     private final AtomicInteger featureLevelOfAll = new AtomicInteger(1);
     private final AtomicLong leaseEvents = new AtomicLong();
-    private final AtomicLong founded = new AtomicLong();
-    private final AtomicLong foundingsIgnored = new AtomicLong();
+    private final AtomicLong bootstrapped = new AtomicLong();
+    private final AtomicLong bootstrapsIgnored = new AtomicLong();
     private final AtomicLong keysRevision = new AtomicLong();
     private final AtomicLongArray keys = new AtomicLongArray(2);
     private final AtomicReference<LeaseLimits> limits = new AtomicReference<>();
@@ -78,12 +78,12 @@ public final class SequencerCounters implements LoginCounters {
 
     /** Returns whether the cluster is bootstrapped at this node's log position. Commands are refused until then. */
     public boolean isFounded() {
-        return founded.get() != 0;
+        return bootstrapped.get() != 0;
     }
 
     /** Returns the number of bootstrap entries that were ignored because an earlier one was in the log. */
     public long foundingsIgnored() {
-        return foundingsIgnored.get();
+        return bootstrapsIgnored.get();
     }
 
     /** Returns the number of changes to the live keys; 0 if there has never been a key. */
@@ -102,8 +102,8 @@ public final class SequencerCounters implements LoginCounters {
 
     /** Returns the current value of a lease table limit, or 0 before the service's first duty cycle. */
     public long limit(final LeaseLimit limit) {
-        final LeaseLimits now = limits.get();
-        return now == null ? 0 : now.valueOf(limit);
+        final LeaseLimits current = limits.get();
+        return current == null ? 0 : current.valueOf(limit);
     }
 
     /** Returns the number of live leases. */
@@ -193,12 +193,12 @@ public final class SequencerCounters implements LoginCounters {
 
     /** Records that the cluster is bootstrapped. */
     public void onFounded() {
-        founded.lazySet(1);
+        bootstrapped.lazySet(1);
     }
 
     /** Counts a redundant bootstrap entry. */
     public void onFoundingIgnored() {
-        foundingsIgnored.lazySet(foundingsIgnored.get() + 1);
+        bootstrapsIgnored.lazySet(bootstrapsIgnored.get() + 1);
     }
 
     /** Records a duty cycle of the service and the log position that it has applied. */
@@ -215,8 +215,8 @@ public final class SequencerCounters implements LoginCounters {
     }
 
     /** Records the limits in effect. */
-    public void onLimits(final LeaseLimits now) {
-        limits.lazySet(now);
+    public void onLimits(final LeaseLimits current) {
+        limits.lazySet(current);
     }
 
     /** Records the log position after the entry that is being applied. */

@@ -54,10 +54,10 @@ public final class SequencerCountersDescriptor {
     public static final int KEY_FINGERPRINT_TYPE_ID = 5210;
 
     /** 1 once the cluster is bootstrapped; 0 until then, while commands are refused. */
-    public static final int FOUNDED_TYPE_ID = 5211;
+    public static final int BOOTSTRAPPED_TYPE_ID = 5211;
 
     /** Bootstrap entries that were ignored because an earlier one was in the log. */
-    public static final int FOUNDINGS_IGNORED_TYPE_ID = 5212;
+    public static final int BOOTSTRAPS_IGNORED_TYPE_ID = 5212;
 
     /** Changes to the live keys so far. */
     public static final int KEYS_REVISION_TYPE_ID = 5213;
@@ -83,13 +83,13 @@ public final class SequencerCountersDescriptor {
     public static final int LOG_START_TYPE_ID = MaintenanceCounters.LOG_START_TYPE_ID;
 
     /** Members that are not silent, including this one. */
-    public static final int MEMBERS_HEARD_TYPE_ID = MaintenanceCounters.MEMBERS_HEARD_TYPE_ID;
+    public static final int ACTIVE_MEMBERS_TYPE_ID = MaintenanceCounters.ACTIVE_MEMBERS_TYPE_ID;
 
     /** Errors in the node's components since it started, excluding warnings. Its listener receives the details. */
     public static final int ERRORS_TYPE_ID = MaintenanceCounters.ERRORS_TYPE_ID;
 
     /** Status messages that did not come from another member of this cluster. */
-    public static final int STRANGERS_HEARD_TYPE_ID = MaintenanceCounters.STRANGERS_HEARD_TYPE_ID;
+    public static final int FOREIGN_STATUSES_TYPE_ID = MaintenanceCounters.FOREIGN_STATUSES_TYPE_ID;
 
     /** The cluster's feature level. */
     public static final int FEATURE_LEVEL_TYPE_ID = 5224;

@@ -33,11 +33,11 @@ public final class ClientRoutes {
     /** Records the session in which a client sent a command. */
     public void onCommand(final long clientId, final long sessionId) {
         final Route known = routes.find(clientId);
-        if (known == null && routes.size() < limits.now().clients()) {
+        if (known == null && routes.size() < limits.current().clients()) {
             restore(clientId, sessionId);
         } else if (known != null && known.sessionId != sessionId) {
             routesBySession.get(known.sessionId).remove(known);
-            lead(known, sessionId);
+            link(known, sessionId);
         }
     }
 
@@ -46,8 +46,8 @@ public final class ClientRoutes {
         final Route free = routesFree.poll();
         final Route route = free == null ? new Route() : free;
         route.clientId = clientId;
-        routes.add(clientId, route, limits.now().clients());
-        lead(route, sessionId);
+        routes.add(clientId, route, limits.current().clients());
+        link(route, sessionId);
     }
 
     /** Removes a closed session's routes. Its clients are unreachable until they send another command. */
@@ -78,14 +78,14 @@ public final class ClientRoutes {
         }
     }
 
-    private void lead(final Route route, final long sessionId) {
-        Chain<Route> ofSession = routesBySession.get(sessionId);
-        if (ofSession == null) {
-            ofSession = new Chain<>();
-            routesBySession.put(sessionId, ofSession);
+    private void link(final Route route, final long sessionId) {
+        Chain<Route> sessionRoutes = routesBySession.get(sessionId);
+        if (sessionRoutes == null) {
+            sessionRoutes = new Chain<>();
+            routesBySession.put(sessionId, sessionRoutes);
         }
         route.sessionId = sessionId;
-        ofSession.append(route);
+        sessionRoutes.append(route);
     }
 
     /** A client's route, linked into its session's list. */

@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Not thread-safe.
  */
 final class EgressBuffer {
-    private static final int OFFER_TRIES = 3;
+    private static final int OFFER_ATTEMPTS = 3;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -31,7 +31,7 @@ final class EgressBuffer {
             return false;
         }
         final int length = WireLimits.HEADER_LENGTH + encodedLength;
-        for (int i = 0; i < OFFER_TRIES; i++) {
+        for (int i = 0; i < OFFER_ATTEMPTS; i++) {
             if (session.offer(buffer, 0, length) > 0) {
                 return true;
             }

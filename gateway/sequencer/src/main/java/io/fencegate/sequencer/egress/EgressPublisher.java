@@ -78,11 +78,11 @@ public final class EgressPublisher {
     }
 
     /** Sends a {@code Queued} with the waiter's position in the queue, from 1. */
-    public boolean onQueued(final ClientSession session, final long clientId, final long requestId, final int place) {
+    public boolean onQueued(final ClientSession session, final long clientId, final long requestId, final int queuePosition) {
         queued.wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .requestId(requestId)
                 .clientId(clientId)
-                .place(place);
+                .place(queuePosition);
         return out.send(session, queued.encodedLength());
     }
 
@@ -251,7 +251,7 @@ public final class EgressPublisher {
                 .clientId(clientId)
                 .revision(limits.revision());
         for (final LeaseLimit limit : LeaseLimit.values()) {
-            liveLimits.values(limit.code() - 1, limits.now().valueOf(limit));
+            liveLimits.values(limit.code() - 1, limits.current().valueOf(limit));
         }
         return out.send(session, liveLimits.encodedLength());
     }

@@ -17,7 +17,7 @@ import org.agrona.DirectBuffer;
  */
 final class AccessAdapter {
     /** Replaces a prefix that is not a valid name, and is itself invalid. */
-    private static final String NO_PREFIX = "\0";
+    private static final String INVALID_PREFIX = "\0";
 
     private final ChangeAccessDecoder change = new ChangeAccessDecoder();
     private final DescribeAccessDecoder describe = new DescribeAccessDecoder();
@@ -44,7 +44,7 @@ final class AccessAdapter {
             final int prefixLength) {
         final byte[] principal = new byte[principalLength];
         buffer.getBytes(principalOffset, principal);
-        final boolean isChange = change.allowed() <= 1; // Otherwise the rule gets no rights, and so is invalid.
+        final boolean isFlagValid = change.allowed() <= 1; // Otherwise the rule gets no rights, and so is invalid.
         return new AccessChange(
                 change.clientId(),
                 change.requestId(),
@@ -53,7 +53,7 @@ final class AccessAdapter {
                 new AccessRule(
                         new String(principal, StandardCharsets.ISO_8859_1),
                         prefix(buffer, prefixOffset, prefixLength),
-                        isChange ? change.rights() : 0));
+                        isFlagValid ? change.rights() : 0));
     }
 
     private static String prefix(final DirectBuffer buffer, final int offset, final int length) {
@@ -62,6 +62,6 @@ final class AccessAdapter {
         }
         return ResourceName.isValid(buffer, offset, length)
                 ? buffer.getStringWithoutLengthUtf8(offset, length)
-                : NO_PREFIX;
+                : INVALID_PREFIX;
     }
 }

@@ -123,105 +123,105 @@ public final class IngressAdapter {
 
     private void onAcquire(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, AcquireDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, AcquireDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         acquire.wrap(buffer, block, header.blockLength(), header.version());
-        command.from(acquire.clientId(), acquire.requestId()).terms(0, acquire.ttlMs(), acquire.waitMs());
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        command.from(acquire.clientId(), acquire.requestId()).arguments(0, acquire.ttlMs(), acquire.waitMs());
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onAcquire(command);
         }
     }
 
     private void onRenew(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, RenewDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, RenewDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         renew.wrap(buffer, block, header.blockLength(), header.version());
-        command.from(renew.clientId(), renew.requestId()).terms(renew.token(), renew.ttlMs(), 0);
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        command.from(renew.clientId(), renew.requestId()).arguments(renew.token(), renew.ttlMs(), 0);
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onRenew(command);
         }
     }
 
     private void onRelease(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, ReleaseDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, ReleaseDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         release.wrap(buffer, block, header.blockLength(), header.version());
-        command.from(release.clientId(), release.requestId()).terms(release.token(), 0, 0);
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        command.from(release.clientId(), release.requestId()).arguments(release.token(), 0, 0);
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onRelease(command);
         }
     }
 
     private void onCancelWait(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, CancelWaitDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, CancelWaitDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         cancelWait.wrap(buffer, block, header.blockLength(), header.version());
         command.from(cancelWait.clientId(), cancelWait.requestId()).waitRequestId(cancelWait.waitRequestId());
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onCancelWait(command);
         }
     }
 
     private void onRevoke(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, RevokeDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, RevokeDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         revoke.wrap(buffer, block, header.blockLength(), header.version());
-        command.from(revoke.clientId(), revoke.requestId()).terms(revoke.token(), 0, 0);
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        command.from(revoke.clientId(), revoke.requestId()).arguments(revoke.token(), 0, 0);
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onRevoke(command);
         }
     }
 
     private void onRaiseFloor(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, RaiseFloorDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, RaiseFloorDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         raiseFloor.wrap(buffer, block, header.blockLength(), header.version());
         command.from(raiseFloor.clientId(), raiseFloor.requestId())
-                .terms(raiseFloor.token(), 0, 0)
+                .arguments(raiseFloor.token(), 0, 0)
                 .proven(raiseFloor.provenClientId(), raiseFloor.proof());
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onRaiseFloor(command);
         }
     }
 
     private void onDescribe(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, DescribeDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, DescribeDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         describe.wrap(buffer, block, header.blockLength(), header.version());
         command.from(describe.clientId(), describe.requestId());
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onDescribe(command);
         }
     }
 
     private void onWatch(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, WatchDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, WatchDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         watch.wrap(buffer, block, header.blockLength(), header.version());
         command.from(watch.clientId(), watch.requestId());
-        if (takeLastName(buffer, block + header.blockLength(), end)) {
+        if (readLastName(buffer, block + header.blockLength(), end)) {
             handler.onWatch(command);
         }
     }
 
     private void onUnwatch(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeOnlyBlock(buffer, block, UnwatchDecoder.BLOCK_LENGTH, end)) {
+        if (!checkFinalBlock(buffer, block, UnwatchDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         unwatch.wrap(buffer, block, header.blockLength(), header.version());
@@ -230,7 +230,7 @@ public final class IngressAdapter {
 
     private void onChangeKey(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeOnlyBlock(buffer, block, ChangeKeyDecoder.BLOCK_LENGTH, end)) {
+        if (!checkFinalBlock(buffer, block, ChangeKeyDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         changeKey.wrap(buffer, block, header.blockLength(), header.version());
@@ -250,7 +250,7 @@ public final class IngressAdapter {
 
     private void onDescribeKeys(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeOnlyBlock(buffer, block, DescribeKeysDecoder.BLOCK_LENGTH, end)) {
+        if (!checkFinalBlock(buffer, block, DescribeKeysDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         describeKeys.wrap(buffer, block, header.blockLength(), header.version());
@@ -259,7 +259,7 @@ public final class IngressAdapter {
 
     private void onListLeases(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, ListLeasesDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, ListLeasesDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         listLeases.wrap(buffer, block, header.blockLength(), header.version());
@@ -285,7 +285,7 @@ public final class IngressAdapter {
 
     private void onChangeAccess(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, ChangeAccessDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, ChangeAccessDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         final ChangeAccessDecoder change = access.change(buffer, block);
@@ -303,7 +303,7 @@ public final class IngressAdapter {
 
     private void onDescribeAccess(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeOnlyBlock(buffer, block, DescribeAccessDecoder.BLOCK_LENGTH, end)) {
+        if (!checkFinalBlock(buffer, block, DescribeAccessDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         final DescribeAccessDecoder describe = access.describe(buffer, block);
@@ -312,7 +312,7 @@ public final class IngressAdapter {
 
     private void onChangeLimits(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeOnlyBlock(buffer, block, ChangeLimitsDecoder.BLOCK_LENGTH, end)) {
+        if (!checkFinalBlock(buffer, block, ChangeLimitsDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         changeLimits.wrap(buffer, block, header.blockLength(), header.version());
@@ -325,7 +325,7 @@ public final class IngressAdapter {
 
     private void onDescribeLimits(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeOnlyBlock(buffer, block, DescribeLimitsDecoder.BLOCK_LENGTH, end)) {
+        if (!checkFinalBlock(buffer, block, DescribeLimitsDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         describeLimits.wrap(buffer, block, header.blockLength(), header.version());
@@ -334,7 +334,7 @@ public final class IngressAdapter {
 
     private void onIdentify(final DirectBuffer buffer, final int offset, final int end) {
         final int block = offset + WireLimits.HEADER_LENGTH;
-        if (!takeBlock(buffer, block, IdentifyDecoder.BLOCK_LENGTH, end)) {
+        if (!checkBlock(buffer, block, IdentifyDecoder.BLOCK_LENGTH, end)) {
             return;
         }
         identify.wrap(buffer, block, header.blockLength(), header.version());
@@ -350,7 +350,7 @@ public final class IngressAdapter {
     /**
      * Reads the name at the end of a command, or refuses the command. The lease table checks the name's length limits.
      */
-    private boolean takeLastName(final DirectBuffer buffer, final int offset, final int end) {
+    private boolean readLastName(final DirectBuffer buffer, final int offset, final int end) {
         if (end - offset < NAME_LENGTH_BYTES || offset + NAME_LENGTH_BYTES + lengthAt(buffer, offset) != end) {
             handler.onMalformed(command.clientId(), command.requestId());
             return false;
@@ -360,23 +360,23 @@ public final class IngressAdapter {
     }
 
     /** Returns whether the block is complete and has its template's length. If not, it refuses the command. */
-    private boolean takeBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
-        final boolean isWhole =
+    private boolean checkBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
+        final boolean isValid =
                 header.blockLength() == actingLength(blockLength) && end - block >= header.blockLength();
-        if (!isWhole) {
+        if (!isValid) {
             refuse(buffer, block, end);
         }
-        return isWhole;
+        return isValid;
     }
 
-    /** Like {@link #takeBlock}, for a command that has no name and so must end with its block. */
-    private boolean takeOnlyBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
-        final boolean isWhole =
+    /** Like {@link #checkBlock}, for a command that has no name and so must end with its block. */
+    private boolean checkFinalBlock(final DirectBuffer buffer, final int block, final int blockLength, final int end) {
+        final boolean isValid =
                 header.blockLength() == actingLength(blockLength) && end - block == header.blockLength();
-        if (!isWhole) {
+        if (!isValid) {
             refuse(buffer, block, end);
         }
-        return isWhole;
+        return isValid;
     }
 
     /** Commands of every version start with the client and request IDs, so a newer client can match the refusal. */
@@ -395,8 +395,8 @@ public final class IngressAdapter {
             return MALFORMED;
         }
         final int length = lengthAt(buffer, offset);
-        final boolean isWhole = length <= WireLimits.NAME_LENGTH_MAX && end - offset - NAME_LENGTH_BYTES >= length;
-        return isWhole ? length : MALFORMED;
+        final boolean isValid = length <= WireLimits.NAME_LENGTH_MAX && end - offset - NAME_LENGTH_BYTES >= length;
+        return isValid ? length : MALFORMED;
     }
 
     private static int lengthAt(final DirectBuffer buffer, final int offset) {

@@ -16,26 +16,26 @@ import io.fencegate.sequencer.egress.AccessPublisher;
 final class AccessFlow {
     private final AccessPublisher egress = new AccessPublisher();
     private final AccessTable access;
-    private final AnswerRouter answers;
+    private final AnswerRouter responses;
     private final WatchRouter watches;
 
-    AccessFlow(final AccessTable access, final AnswerRouter answers, final WatchRouter watches) {
+    AccessFlow(final AccessTable access, final AnswerRouter responses, final WatchRouter watches) {
         this.access = access;
-        this.answers = answers;
+        this.responses = responses;
         this.watches = watches;
     }
 
-    void change(final AccessChange change, final ClientSession session, final Principal asking) {
+    void change(final AccessChange change, final ClientSession session, final Principal principal) {
         final long revisionBefore = access.revision();
-        final LeaseVerdict refusal = access.change(change, asking);
+        final LeaseVerdict refusal = access.change(change, principal);
         if (refusal != null) {
-            answers.onRefused(session, change.clientId(), change.requestId(), refusal);
+            responses.onRefused(session, change.clientId(), change.requestId(), refusal);
             return;
         }
         if (!change.isAllowed() && access.revision() != revisionBefore) {
-            watches.onRightsTaken();
+            watches.onRightsRemoved();
         }
-        answers.onSent(egress.onChanged(session, change, access));
+        responses.onSent(egress.onChanged(session, change, access));
     }
 
     void describe(
@@ -43,11 +43,11 @@ final class AccessFlow {
             final long requestId,
             final int from,
             final ClientSession session,
-            final Principal asking) {
-        if (access.mayOperate(asking)) {
-            answers.onSent(egress.onPage(session, clientId, requestId, access, from));
+            final Principal principal) {
+        if (access.mayOperate(principal)) {
+            responses.onSent(egress.onPage(session, clientId, requestId, access, from));
         } else {
-            answers.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
         }
     }
 }

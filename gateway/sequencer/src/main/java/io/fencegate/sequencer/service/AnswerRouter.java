@@ -28,8 +28,8 @@ final class AnswerRouter implements LeaseAnswers {
     private final SequencerCounters counters;
     private Cluster cluster;
     private Consumer<String> notices = notice -> {};
-    private ClientSession asking;
-    private long askingClientId;
+    private ClientSession commandSession;
+    private long commandClientId;
 
     AnswerRouter(
             final ClientRoutes routes,
@@ -46,16 +46,16 @@ final class AnswerRouter implements LeaseAnswers {
         cluster = startedCluster;
     }
 
-    /** Records the sender of the current command. Its responses use this session until {@link #onAnswered}. */
-    void onAsked(final ClientSession session, final long clientId) {
+    /** Records the sender of the current command. Its responses use this session until {@link #onCommandEnd}. */
+    void onCommandStart(final ClientSession session, final long clientId) {
         routes.onCommand(clientId, session.id());
-        asking = session;
-        askingClientId = clientId;
+        commandSession = session;
+        commandClientId = clientId;
     }
 
     /** Ends the current command. */
-    void onAnswered() {
-        asking = null;
+    void onCommandEnd() {
+        commandSession = null;
     }
 
     /** Sends a refusal to the given session, regardless of the client's route. */
@@ -95,9 +95,9 @@ final class AnswerRouter implements LeaseAnswers {
     }
 
     @Override
-    public void onQueued(final long clientId, final long requestId, final int place) {
+    public void onQueued(final long clientId, final long requestId, final int queuePosition) {
         final ClientSession session = sessionOf(clientId);
-        counters.onSent(egress.onQueued(session, clientId, requestId, place));
+        counters.onSent(egress.onQueued(session, clientId, requestId, queuePosition));
     }
 
     @Override
@@ -105,7 +105,7 @@ final class AnswerRouter implements LeaseAnswers {
             final long clientId, final long requestId, final long holder, final long token, final long remainingMs) {
         counters.onRefused(LeaseVerdict.DENIED);
         final ClientSession session = sessionOf(clientId);
-        counters.onSent(identities.announce(session, holder, token)
+        counters.onSent(identities.sendIdentity(session, holder, token)
                 && egress.onDenied(session, clientId, requestId, holder, token, remainingMs));
     }
 
@@ -150,7 +150,7 @@ final class AnswerRouter implements LeaseAnswers {
                 + " revokedToken=" + revokedToken + " holder="
                 + HexFormat.of().toHexDigits(revokedHolder)
                 + " token=" + token + " by=" + HexFormat.of().toHexDigits(clientId));
-        counters.onSent(identities.announce(session, revokedHolder, revokedToken)
+        counters.onSent(identities.sendIdentity(session, revokedHolder, revokedToken)
                 && egress.onRevoked(
                         session, clientId, requestId, token, revokedToken, revokedHolder, name, offset, length));
     }
@@ -173,7 +173,7 @@ final class AnswerRouter implements LeaseAnswers {
             final long remainingMs,
             final int waiters) {
         final ClientSession session = sessionOf(command.clientId());
-        counters.onSent(identities.announce(session, holder, token)
+        counters.onSent(identities.sendIdentity(session, holder, token)
                 && egress.onDescribed(session, command, holder, token, ttlMs, remainingMs, waiters));
     }
 
@@ -192,13 +192,13 @@ final class AnswerRouter implements LeaseAnswers {
             final LeaseEnd end) {
         counters.onRefused(verdict);
         final ClientSession session = sessionOf(clientId);
-        counters.onSent(identities.announce(session, currentHolder, currentToken)
+        counters.onSent(identities.sendIdentity(session, currentHolder, currentToken)
                 && egress.onRefused(session, clientId, requestId, verdict, currentToken, currentHolder, end));
     }
 
     private ClientSession sessionOf(final long clientId) {
-        return asking != null && clientId == askingClientId
-                ? asking
+        return commandSession != null && clientId == commandClientId
+                ? commandSession
                 : cluster.getClientSession(routes.sessionOf(clientId));
     }
 

@@ -29,7 +29,7 @@ final class IdentityRouter {
      * @param token the holder's token; 0 if the response names no holder
      * @return false if the session did not accept it; the response must then be dropped too, so that a retry gets both
      */
-    boolean announce(final ClientSession session, final long holder, final long token) {
+    boolean sendIdentity(final ClientSession session, final long holder, final long token) {
         if (token == 0 || session == null || !sessions.isIdentified(session.id())) {
             return true;
         }

@@ -32,14 +32,14 @@ final class LeaseFlow implements LeaseCommandHandler {
     private static final int SWEEP_PER_COMMAND = 4;
 
     /** The maximum number of leases examined for one page. A million may have expired but not yet been removed. */
-    private static final int LOOKS_PER_PAGE = 1000;
+    private static final int SCAN_PER_PAGE = 1000;
 
     private final LeaseTable table;
     private final AccessFlow access;
-    private final AnswerRouter answers;
+    private final AnswerRouter responses;
     private final ListFlow lists;
     private final SessionLabels labels;
-    private final Founding founding;
+    private final Founding bootstrap;
     private final KeyKeeper keys;
     private final LeasePage page = new LeasePage();
     private final LeaseCommand unwatch = new LeaseCommand();
@@ -51,22 +51,22 @@ final class LeaseFlow implements LeaseCommandHandler {
     LeaseFlow(
             final LeaseTable table,
             final AccessFlow access,
-            final AnswerRouter answers,
-            final Founding founding,
+            final AnswerRouter responses,
+            final Founding bootstrap,
             final KeyKeeper keys,
             final SessionLabels labels,
             final IdentityRouter identities) {
         this.table = table;
         this.access = access;
-        this.answers = answers;
-        this.founding = founding;
+        this.responses = responses;
+        this.bootstrap = bootstrap;
         this.keys = keys;
         this.labels = labels;
         lists = new ListFlow(table, identities);
     }
 
     /** Sets the session, principal, log time and end position of the next command. */
-    void at(
+    void setContext(
             final ClientSession commandSession,
             final Principal commandPrincipal,
             final long commandLogTimeMs,
@@ -79,76 +79,76 @@ final class LeaseFlow implements LeaseCommandHandler {
 
     @Override
     public void onAcquire(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.acquire(command, logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onRenew(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.renew(command, logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onRelease(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.release(command, logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onCancelWait(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.cancelWait(command, logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onRevoke(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.revoke(command, logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onRaiseFloor(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             // Only an operator's command names no resource. It needs the operator's rights instead of a proof.
             final boolean isOperatorCommand = command.nameLength() == 0;
             final CommandKind kind = isOperatorCommand ? CommandKind.SET_FLOOR : CommandKind.RAISE_FLOOR;
             table.raiseFloor(kind, command, isOperatorCommand || hasValidProof(command), logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onDescribe(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.describe(command, logTimeMs);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onWatch(final LeaseCommand command) {
-        if (begin(command)) {
+        if (tryStart(command)) {
             table.watch(command, session.id());
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onUnwatch(final long clientId, final long requestId, final long watchRequestId) {
-        if (begin(unwatch.from(clientId, requestId).waitRequestId(watchRequestId))) {
+        if (tryStart(unwatch.from(clientId, requestId).waitRequestId(watchRequestId))) {
             table.unwatch(unwatch);
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
@@ -165,34 +165,34 @@ final class LeaseFlow implements LeaseCommandHandler {
             return;
         }
         if (!table.access().allows(principal, Right.WATCH, buffer, prefixOffset, prefixLength)) {
-            answers.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
             return;
         }
         page.prefix(buffer, prefixOffset, prefixLength)
                 .after(buffer, afterOffset, afterLength)
-                .atMost(PagePublisher.LEASES_MAX, LOOKS_PER_PAGE);
-        answers.onSent(lists.send(session, clientId, requestId, page, logTimeMs));
+                .atMost(PagePublisher.LEASES_MAX, SCAN_PER_PAGE);
+        responses.onSent(lists.send(session, clientId, requestId, page, logTimeMs));
     }
 
     @Override
     public void onChangeKey(final KeyChange change) {
-        if (begin(change.clientId(), change.requestId())) {
+        if (tryStart(change.clientId(), change.requestId())) {
             final LeaseVerdict refusal =
                     table.access().mayOperate(principal) ? keys.change(change, logPosition) : LeaseVerdict.NOT_ALLOWED;
             if (refusal == null) {
-                answers.onKeys(session, change.clientId(), change.requestId(), keys.live());
+                responses.onKeys(session, change.clientId(), change.requestId(), keys.live());
             } else {
-                answers.onRefused(session, change.clientId(), change.requestId(), refusal);
+                responses.onRefused(session, change.clientId(), change.requestId(), refusal);
             }
-            answers.onAnswered();
+            responses.onCommandEnd();
         }
     }
 
     @Override
     public void onDescribeKeys(final long clientId, final long requestId) {
-        if (begin(clientId, requestId)) {
-            answers.onKeys(session, clientId, requestId, keys.live());
-            answers.onAnswered();
+        if (tryStart(clientId, requestId)) {
+            responses.onKeys(session, clientId, requestId, keys.live());
+            responses.onCommandEnd();
         }
     }
 
@@ -216,9 +216,9 @@ final class LeaseFlow implements LeaseCommandHandler {
             final LeaseVerdict refusal =
                     table.access().mayOperate(principal) ? table.limits().change(change) : LeaseVerdict.NOT_ALLOWED;
             if (refusal == null) {
-                answers.onLimits(session, change.clientId(), change.requestId(), table.limits());
+                responses.onLimits(session, change.clientId(), change.requestId(), table.limits());
             } else {
-                answers.onRefused(session, change.clientId(), change.requestId(), refusal);
+                responses.onRefused(session, change.clientId(), change.requestId(), refusal);
             }
         }
     }
@@ -226,7 +226,7 @@ final class LeaseFlow implements LeaseCommandHandler {
     @Override
     public void onDescribeLimits(final long clientId, final long requestId) {
         if (isAdmitted(clientId, requestId)) {
-            answers.onLimits(session, clientId, requestId, table.limits());
+            responses.onLimits(session, clientId, requestId, table.limits());
         }
     }
 
@@ -238,7 +238,7 @@ final class LeaseFlow implements LeaseCommandHandler {
 
     @Override
     public void onMalformed(final long clientId, final long requestId) {
-        answers.onRefused(session, clientId, requestId, LeaseVerdict.MALFORMED);
+        responses.onRefused(session, clientId, requestId, LeaseVerdict.MALFORMED);
     }
 
     /** Verifies a gateway's proof that it opened the command's token. Without a live key, no proof is valid. */
@@ -255,16 +255,16 @@ final class LeaseFlow implements LeaseCommandHandler {
     }
 
     /** Prepares a command for the lease table. Returns false if it has been refused instead. */
-    private boolean begin(final LeaseCommand command) {
+    private boolean tryStart(final LeaseCommand command) {
         command.by(principal).label(labels.labelOf(session.id(), command.clientId()));
-        return begin(command.clientId(), command.requestId());
+        return tryStart(command.clientId(), command.requestId());
     }
 
-    private boolean begin(final long clientId, final long requestId) {
+    private boolean tryStart(final long clientId, final long requestId) {
         if (!isAdmitted(clientId, requestId)) {
             return false;
         }
-        answers.onAsked(session, clientId);
+        responses.onCommandStart(session, clientId);
         table.sweep(logTimeMs, SWEEP_PER_COMMAND);
         return true;
     }
@@ -274,12 +274,12 @@ final class LeaseFlow implements LeaseCommandHandler {
      * another principal, before that client's responses could be routed to this session.
      */
     private boolean isAdmitted(final long clientId, final long requestId) {
-        if (!founding.isFounded()) {
-            answers.onRefused(session, clientId, requestId, LeaseVerdict.NOT_FOUNDED);
+        if (!bootstrap.isBootstrapped()) {
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_FOUNDED);
             return false;
         }
         if (!table.isOwner(principal, clientId)) {
-            answers.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
             return false;
         }
         return true;

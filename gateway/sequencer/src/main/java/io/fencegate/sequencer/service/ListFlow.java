@@ -15,7 +15,7 @@ final class ListFlow implements LeaseVisitor {
     private ClientSession session;
     private boolean isFirst;
     private long previousHolder;
-    private boolean areAnnounced;
+    private boolean areIdentitiesSent;
 
     ListFlow(final LeaseTable table, final IdentityRouter identities) {
         this.table = table;
@@ -24,17 +24,17 @@ final class ListFlow implements LeaseVisitor {
 
     /** Returns false if the session did not accept the page or one of its identities. */
     boolean send(
-            final ClientSession to,
+            final ClientSession target,
             final long clientId,
             final long requestId,
             final LeasePage page,
             final long logTimeMs) {
-        session = to;
+        session = target;
         isFirst = true;
-        areAnnounced = true;
+        areIdentitiesSent = true;
         pages.begin(clientId, requestId);
         final DirectBuffer last = table.list(page, logTimeMs, this);
-        return areAnnounced && pages.end(to, last);
+        return areIdentitiesSent && pages.end(target, last);
     }
 
     @Override
@@ -49,8 +49,8 @@ final class ListFlow implements LeaseVisitor {
         if (!pages.onLease(holder, token, remainingMs, waiters, name, offset, length)) {
             return false;
         }
-        if (areAnnounced && (isFirst || holder != previousHolder)) {
-            areAnnounced = identities.announce(session, holder, token);
+        if (areIdentitiesSent && (isFirst || holder != previousHolder)) {
+            areIdentitiesSent = identities.sendIdentity(session, holder, token);
         }
         isFirst = false;
         previousHolder = holder;

@@ -48,18 +48,18 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     static final int WORK_PER_TICK = 1000;
 
     private final SequencerCounters counters;
-    private final Founding founding;
+    private final Founding bootstrap;
     private final KeyKeeper keys;
     private final FeatureLevel features;
     private final TickTimer timer;
     private final ClientRoutes routes;
-    private final AnswerRouter answers;
+    private final AnswerRouter responses;
     private final WatchRouter watches;
     private final CounterMirror mirror;
     private final LogClock clock = new LogClock();
     private final TokenSequence tokens = new TokenSequence();
     private final LeaseTable table;
-    private final LeaseFlow flow;
+    private final LeaseFlow processor;
     private final SessionPrincipals principals = new SessionPrincipals();
     private final SessionLabels labels = new SessionLabels();
     private final IngressAdapter ingress;
@@ -67,44 +67,44 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     private boolean isLeader;
     private Consumer<String> notices = notice -> {};
     private LiveKeys restoredKeys = LiveKeys.NONE;
-    private boolean restoredFounded;
+    private boolean restoredBootstrapped;
     private long restoredDigest;
     private int restoredFeatureLevel = FeatureLevel.INITIAL;
 
     /**
      * Creates a sequencer with empty state.
      *
-     * @param charter the bootstrap configuration, identical on every node
+     * @param bootstrapConfig the bootstrap configuration, identical on every node
      * @param keyFile the source of this node's seal keys
      * @param mirror publishes the counters to other processes
      */
     public SequencerService(
-            final Charter charter,
+            final Charter bootstrapConfig,
             final SealKey.Source keyFile,
             final SequencerCounters counters,
             final CounterMirror mirror) {
         this.counters = counters;
         this.mirror = mirror;
-        founding = new Founding(charter, counters);
+        bootstrap = new Founding(bootstrapConfig, counters);
         keys = new KeyKeeper(keyFile, counters);
         features = new FeatureLevel(counters);
-        timer = new TickTimer(charter.tickMs());
-        final LiveLimits limits = new LiveLimits(charter.limits());
+        timer = new TickTimer(bootstrapConfig.tickMs());
+        final LiveLimits limits = new LiveLimits(bootstrapConfig.limits());
         routes = new ClientRoutes(limits);
         final EgressPublisher egress = new EgressPublisher(keys.sealer());
         final IdentityRouter identities = new IdentityRouter(labels, this::holders);
-        answers = new AnswerRouter(routes, egress, identities, counters);
+        responses = new AnswerRouter(routes, egress, identities, counters);
         watches = new WatchRouter(new EventPublisher(), identities, counters);
-        table = new LeaseTable(limits, tokens, answers, watches, this::isConnected);
-        final AccessFlow access = new AccessFlow(table.access(), answers, watches);
-        flow = new LeaseFlow(table, access, answers, founding, keys, labels, identities);
-        ingress = new IngressAdapter(flow, features::wireVersion);
+        table = new LeaseTable(limits, tokens, responses, watches, this::isConnected);
+        final AccessFlow access = new AccessFlow(table.access(), responses, watches);
+        processor = new LeaseFlow(table, access, responses, bootstrap, keys, labels, identities);
+        ingress = new IngressAdapter(processor, features::wireVersion);
     }
 
     @Override
     public void onStart(final Cluster startedCluster, final Image snapshotImage) {
         cluster = startedCluster;
-        answers.onStart(startedCluster);
+        responses.onStart(startedCluster);
         watches.onStart(startedCluster);
         mirror.start(startedCluster);
         if (snapshotImage != null) {
@@ -131,7 +131,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         clock.advance(leadershipTermId, timestamp);
         watches.onNewTerm();
         keys.onNewTerm(cluster, timestamp);
-        founding.onNewTerm(cluster, timestamp);
+        bootstrap.onNewTerm(cluster, timestamp);
         timer.onNewTerm(cluster, timestamp);
         features.onNewTerm();
         features.propose(cluster, timestamp);
@@ -151,7 +151,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             // FeatureLevel logs this message only to stop older releases.
             return;
         }
-        flow.at(session, principals.of(session), logTimeMs, cluster.logPosition());
+        processor.setContext(session, principals.of(session), logTimeMs, cluster.logPosition());
         ingress.onMessage(buffer, offset, length);
         keepTicking(timestamp);
     }
@@ -160,15 +160,15 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     public void onTimerEvent(final long correlationId, final long timestamp) {
         final long logTimeMs = advance(timestamp);
         final FoundingTimer proposal = FoundingTimer.of(correlationId);
-        if (proposal == FoundingTimer.CHARTER) {
-            founding.onFired(cluster, correlationId);
+        if (proposal == FoundingTimer.CONFIG) {
+            bootstrap.onFired(cluster, correlationId);
         } else if (proposal == FoundingTimer.KEY) {
             keys.onFired(cluster, correlationId);
         } else if (FeatureLevel.isTimer(correlationId)) {
             features.onFired(cluster, correlationId);
         } else if (timer.onFired(correlationId)) {
             if (table.sweep(logTimeMs, WORK_PER_TICK) >= WORK_PER_TICK) {
-                timer.hurry(cluster, timestamp);
+                timer.scheduleSoon(cluster, timestamp);
             }
             watches.onTick(table);
             keepTicking(timestamp);
@@ -194,7 +194,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
 
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
-        takeSnapshot(SnapshotChannel.into(snapshotPublication, cluster.idleStrategy()));
+        takeSnapshot(SnapshotChannel.sink(snapshotPublication, cluster.idleStrategy()));
     }
 
     @Override
@@ -207,8 +207,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     @Override
-    public void onCharter(final boolean wasFounded, final long digest) {
-        restoredFounded = wasFounded;
+    public void onBootstrap(final boolean wasBootstrapped, final long digest) {
+        restoredBootstrapped = wasBootstrapped;
         restoredDigest = digest;
     }
 
@@ -218,9 +218,9 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     @Override
-    public void onWhole() {
+    public void onComplete() {
         // Only after the CRC check, so that a corrupt digest is reported as damage and not as a configuration mismatch.
-        founding.restore(restoredFounded, restoredDigest);
+        bootstrap.restore(restoredBootstrapped, restoredDigest);
         keys.restore(restoredKeys);
         features.raise(restoredFeatureLevel);
     }
@@ -255,7 +255,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public int doBackgroundWork(final long nowNs) {
         counters.onTable(table.leases(), table.waiters(), table.clients(), table.watches(), table.revision());
-        counters.onLimits(table.limits().now());
+        counters.onLimits(table.limits().current());
         return mirror.poll();
     }
 
@@ -273,14 +273,14 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
             holders().clearLabels();
             labels.clear();
         }
-        tell(sink);
+        writeState(sink);
     }
 
     /** Writes the whole state as snapshot records, without changing it. */
-    public void tell(final RecordSink sink) {
+    public void writeState(final RecordSink sink) {
         final SnapshotPublisher snapshot = new SnapshotPublisher(sink);
         snapshot.begin(cluster.logPosition(), timer.timerId(), timer.isRunning());
-        snapshot.charter(founding.isFounded(), founding.digest());
+        snapshot.bootstrap(bootstrap.isBootstrapped(), bootstrap.digest());
         snapshot.keys(keys.live());
         state().visit(snapshot);
         routes.forEach(snapshot::onRoute);
@@ -333,7 +333,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     public void notices(final Consumer<String> listener) {
         notices = listener;
         // Otherwise followers, and a node that replays its log, would repeat the notice.
-        answers.notices(notice -> {
+        responses.notices(notice -> {
             if (isLeader) {
                 listener.accept(notice);
             }

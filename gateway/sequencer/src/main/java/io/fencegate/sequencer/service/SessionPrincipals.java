@@ -16,10 +16,10 @@ final class SessionPrincipals {
     private final Long2ObjectHashMap<Principal> bySession = new Long2ObjectHashMap<>();
 
     void onOpen(final ClientSession session, final AccessTable access) {
-        final SessionPrincipal known = SessionPrincipal.decode(session.encodedPrincipal());
-        bySession.put(session.id(), known.principal());
-        if (known.operator().isNamed()) {
-            access.found(known.operator().name());
+        final SessionPrincipal logged = SessionPrincipal.decode(session.encodedPrincipal());
+        bySession.put(session.id(), logged.principal());
+        if (logged.operator().isNamed()) {
+            access.bootstrap(logged.operator().name());
         }
     }
 
@@ -29,9 +29,9 @@ final class SessionPrincipals {
 
     /** Returns a session's principal. For a session restored from a snapshot, it is decoded on first use. */
     Principal of(final ClientSession session) {
-        final Principal known = bySession.get(session.id());
-        if (known != null) {
-            return known;
+        final Principal logged = bySession.get(session.id());
+        if (logged != null) {
+            return logged;
         }
         final Principal principal =
                 SessionPrincipal.decode(session.encodedPrincipal()).principal();

@@ -28,18 +28,18 @@ public interface StopListener {
      *
      * @param memberId the node's member ID
      * @param reason the category of the failure
-     * @param fact a one-line, human-readable message
+     * @param message a one-line, human-readable message
      * @param cause the exception, or null if there is none
      */
-    void onStopped(int memberId, StopReason reason, String fact, Throwable cause);
+    void onStopped(int memberId, StopReason reason, String message, Throwable cause);
 
     /**
      * Reports start-up progress, a role change, a revoke or a non-fatal error. Does nothing by default.
      *
      * @param memberId the node's member ID
-     * @param fact a one-line, human-readable message
+     * @param message a one-line, human-readable message
      */
-    default void onProgress(final int memberId, final String fact) {
+    default void onProgress(final int memberId, final String message) {
         // Progress is optional.
     }
 }

@@ -10,7 +10,7 @@ import io.aeron.cluster.service.Cluster;
  * <p>Its state comes only from the log, and all timestamps are those of log entries. Runs on the service thread.
  */
 public final class TickTimer {
-    private static final long HURRY_MS = 1;
+    private static final long CONTINUE_DELAY_MS = 1;
 
     private final long tickMs;
     private long timerId;
@@ -29,8 +29,8 @@ public final class TickTimer {
     }
 
     /** Schedules the next tick as soon as possible, to continue unfinished work. Commands are applied in between. */
-    public void hurry(final Cluster cluster, final long timestamp) {
-        schedule(cluster, timestamp + HURRY_MS);
+    public void scheduleSoon(final Cluster cluster, final long timestamp) {
+        schedule(cluster, timestamp + CONTINUE_DELAY_MS);
     }
 
     /** Reschedules a running timer, because the previous leader's may be lost or late. */

@@ -26,16 +26,16 @@ final class WatchRouter implements LeaseEvents {
         /** Every event since the watch started has been sent. */
         LIVE,
         /** Events were missed, and {@code WatchDropped} has not been sent yet. */
-        GAPPED,
+        GAP_PENDING,
         /** Events were missed, and {@code WatchDropped} has been sent. */
-        TOLD
+        GAP_REPORTED
     }
 
     private final EventPublisher egress;
     private final IdentityRouter identities;
     private final SequencerCounters counters;
-    private final Long2ObjectHashMap<Feed> feeds = new Long2ObjectHashMap<>();
-    private final Consumer<Watch> ifGappedTell = this::tellIfGapped;
+    private final Long2ObjectHashMap<Feed> deliveries = new Long2ObjectHashMap<>();
+    private final Consumer<Watch> gapReporter = this::reportGap;
     private Cluster cluster;
 
     WatchRouter(final EventPublisher egress, final IdentityRouter identities, final SequencerCounters counters) {
@@ -50,57 +50,57 @@ final class WatchRouter implements LeaseEvents {
 
     /** Marks every watch as having a gap, because the leader may have changed. */
     void onNewTerm() {
-        feeds.clear();
+        deliveries.clear();
     }
 
     /** Marks every watch as having a gap after a right was removed, so that each watcher is authorized again. */
-    void onRightsTaken() {
-        feeds.clear();
+    void onRightsRemoved() {
+        deliveries.clear();
     }
 
     /** Retries the pending {@code WatchDropped} messages. */
     void onTick(final LeaseTable table) {
-        table.forEachWatch(ifGappedTell);
+        table.forEachWatch(gapReporter);
     }
 
     @Override
     public void onWatching(final Watch watch, final long revision) {
-        final Feed feed = feedOf(watch);
+        final Feed delivery = deliveryOf(watch);
         final boolean isSent = egress.onWatching(sessionOf(watch), watch, revision);
-        feed.state = isSent ? State.LIVE : State.GAPPED;
-        feed.revision = revision;
+        delivery.state = isSent ? State.LIVE : State.GAP_PENDING;
+        delivery.revision = revision;
         counters.onSent(isSent);
     }
 
     @Override
     public void onEvent(final Watch watch, final LeaseEvent event) {
-        final Feed feed = feedOf(watch);
-        if (feed.state != State.LIVE) {
-            tellIfGapped(watch, feed);
+        final Feed delivery = deliveryOf(watch);
+        if (delivery.state != State.LIVE) {
+            reportGap(watch, delivery);
         } else if (send(sessionOf(watch), watch, event)) {
-            feed.revision = event.revision();
+            delivery.revision = event.revision();
         } else {
-            feed.state = State.GAPPED;
+            delivery.state = State.GAP_PENDING;
             counters.onWatchDropped();
         }
     }
 
     @Override
     public void onWatchEnded(final Watch watch) {
-        feeds.remove(watch.number());
+        deliveries.remove(watch.number());
     }
 
     private boolean send(final ClientSession session, final Watch watch, final LeaseEvent event) {
-        return identities.announce(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
+        return identities.sendIdentity(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
     }
 
-    private void tellIfGapped(final Watch watch) {
-        tellIfGapped(watch, feedOf(watch));
+    private void reportGap(final Watch watch) {
+        reportGap(watch, deliveryOf(watch));
     }
 
-    private void tellIfGapped(final Watch watch, final Feed feed) {
-        if (feed.state == State.GAPPED && egress.onWatchDropped(sessionOf(watch), watch, feed.revision)) {
-            feed.state = State.TOLD;
+    private void reportGap(final Watch watch, final Feed delivery) {
+        if (delivery.state == State.GAP_PENDING && egress.onWatchDropped(sessionOf(watch), watch, delivery.revision)) {
+            delivery.state = State.GAP_REPORTED;
         }
     }
 
@@ -108,18 +108,18 @@ final class WatchRouter implements LeaseEvents {
         return cluster.getClientSession(watch.sessionId());
     }
 
-    private Feed feedOf(final Watch watch) {
-        Feed feed = feeds.get(watch.number());
-        if (feed == null) {
-            feed = new Feed();
-            feeds.put(watch.number(), feed);
+    private Feed deliveryOf(final Watch watch) {
+        Feed delivery = deliveries.get(watch.number());
+        if (delivery == null) {
+            delivery = new Feed();
+            deliveries.put(watch.number(), delivery);
         }
-        return feed;
+        return delivery;
     }
 
     /** A watch's delivery state and the last revision sent. A watch that this node has no record of has a gap. */
     private static final class Feed {
-        private State state = State.GAPPED;
+        private State state = State.GAP_PENDING;
         private long revision;
     }
 }

@@ -38,7 +38,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes one snapshot and passes on each record. The receivers must not use the state until {@link #isWhole} is true,
+ * Decodes one snapshot and passes on each record. The receivers must not use the state until {@link #isComplete} is true,
  * because a missing, changed or extra record is detected only at the end.
  *
  * <p>Used once, by the thread that loads the snapshot.
@@ -59,10 +59,10 @@ public final class SnapshotAdapter {
 
     private final SnapshotHandler handler;
     private final LeaseStateVisitor state;
-    private final SnapshotTally tally = new SnapshotTally(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
+    private final SnapshotTally checksum = new SnapshotTally(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotClientDecoder client = new SnapshotClientDecoder();
-    private final SnapshotAnswerDecoder answer = new SnapshotAnswerDecoder();
+    private final SnapshotAnswerDecoder response = new SnapshotAnswerDecoder();
     private final SnapshotLeaseDecoder lease = new SnapshotLeaseDecoder();
     private final SnapshotWaitDecoder wait = new SnapshotWaitDecoder();
     private final SnapshotEndedDecoder ended = new SnapshotEndedDecoder();
@@ -82,7 +82,7 @@ public final class SnapshotAdapter {
     }
 
     /** Returns whether the end record has been read and verified, so that the snapshot may be used. */
-    public boolean isWhole() {
+    public boolean isComplete() {
         return templateIdLast == SnapshotEndDecoder.TEMPLATE_ID;
     }
 
@@ -106,11 +106,11 @@ public final class SnapshotAdapter {
             dispatch(templateId, buffer, offset, length);
         } catch (final IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new SnapshotException(
-                    "cannot load the snapshot: record=" + tally.records() + " template=" + templateId + " reason="
+                    "cannot load the snapshot: record=" + checksum.records() + " template=" + templateId + " reason="
                             + e.getMessage(),
                     e);
         }
-        tally.onRecord(templateId, buffer, offset, length);
+        checksum.onRecord(templateId, buffer, offset, length);
         templateIdLast = templateId;
     }
 
@@ -119,7 +119,7 @@ public final class SnapshotAdapter {
         final int end = offset + length;
         switch (templateId) {
             case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(buffer, block, end);
-            case SnapshotCharterDecoder.TEMPLATE_ID -> onCharter(buffer, block, end);
+            case SnapshotCharterDecoder.TEMPLATE_ID -> onBootstrap(buffer, block, end);
             case SnapshotKeysDecoder.TEMPLATE_ID -> onKeys(buffer, block, end);
             case SnapshotClockDecoder.TEMPLATE_ID -> onClock(buffer, block, end);
             case SnapshotTokensDecoder.TEMPLATE_ID -> onTokens(buffer, block, end);
@@ -128,7 +128,7 @@ public final class SnapshotAdapter {
             case SnapshotAccessDecoder.TEMPLATE_ID -> onAccess(buffer, block, end);
             case SnapshotClientDecoder.TEMPLATE_ID -> onClient(buffer, block, end);
             case SnapshotEndedDecoder.TEMPLATE_ID -> onEnded(buffer, block, end);
-            case SnapshotAnswerDecoder.TEMPLATE_ID -> onAnswer(buffer, block, end);
+            case SnapshotAnswerDecoder.TEMPLATE_ID -> onResponse(buffer, block, end);
             case SnapshotLeaseDecoder.TEMPLATE_ID -> onLease(buffer, block, end);
             case SnapshotWaitDecoder.TEMPLATE_ID -> onWait(buffer, block, end);
             case SnapshotWatchDecoder.TEMPLATE_ID -> onWatch(buffer, block, end);
@@ -146,13 +146,13 @@ public final class SnapshotAdapter {
      * followed by a client or a watch.
      */
     private void checkOrder(final int templateId) {
-        final int place = HEAD.indexOf(templateId);
-        final boolean isNext = tally.records() < HEAD.size() ? place == tally.records() : place < 0;
+        final int index = HEAD.indexOf(templateId);
+        final boolean isNext = checksum.records() < HEAD.size() ? index == checksum.records() : index < 0;
         final boolean mayHaveOwner =
                 templateId == SnapshotClientDecoder.TEMPLATE_ID || templateId == SnapshotWatchDecoder.TEMPLATE_ID;
-        if (!isNext || isWhole() || access.hasOwner() && !mayHaveOwner) {
+        if (!isNext || isComplete() || access.hasOwner() && !mayHaveOwner) {
             throw new SnapshotException("snapshot records are out of order: template=" + templateId + " after="
-                    + templateIdLast + " record=" + tally.records());
+                    + templateIdLast + " record=" + checksum.records());
         }
     }
 
@@ -163,11 +163,11 @@ public final class SnapshotAdapter {
         handler.onBegin(begin.logPosition(), begin.timerId(), begin.timerIsRunning() == 1);
     }
 
-    private void onCharter(final DirectBuffer buffer, final int block, final int end) {
+    private void onBootstrap(final DirectBuffer buffer, final int block, final int end) {
         checkBlock(SnapshotCharterDecoder.BLOCK_LENGTH, block, end);
-        final SnapshotCharterDecoder charter =
+        final SnapshotCharterDecoder bootstrap =
                 new SnapshotCharterDecoder().wrap(buffer, block, header.blockLength(), header.version());
-        handler.onCharter(charter.isFounded() == 1, charter.digest());
+        handler.onBootstrap(bootstrap.isFounded() == 1, bootstrap.digest());
     }
 
     private void onKeys(final DirectBuffer buffer, final int block, final int end) {
@@ -243,23 +243,23 @@ public final class SnapshotAdapter {
         state.onEnded(ended.token(), LeaseEnd.ofCode(ended.end()));
     }
 
-    private void onAnswer(final DirectBuffer buffer, final int block, final int end) {
+    private void onResponse(final DirectBuffer buffer, final int block, final int end) {
         final int nameOffset = nameOffset(SnapshotAnswerDecoder.BLOCK_LENGTH, buffer, block, end);
-        answer.wrap(buffer, block, header.blockLength(), header.version());
-        command.from(clientIdLast, answer.requestId())
-                .terms(answer.token(), answer.ttlMs(), answer.waitMs())
-                .waitRequestId(answer.waitRequestId())
-                .proven(answer.provenClientId(), answer.proof())
+        response.wrap(buffer, block, header.blockLength(), header.version());
+        command.from(clientIdLast, response.requestId())
+                .arguments(response.token(), response.ttlMs(), response.waitMs())
+                .waitRequestId(response.waitRequestId())
+                .proven(response.provenClientId(), response.proof())
                 .name(buffer, nameOffset, end - nameOffset);
-        state.onAnswer(
-                CommandKind.ofCode(answer.kind()),
+        state.onResponse(
+                CommandKind.ofCode(response.kind()),
                 command,
-                LeaseVerdict.ofCode(answer.verdict()),
-                answer.answerHolder(),
-                answer.answerToken(),
-                answer.answerTtlMs(),
-                answer.deadlineMs(),
-                LeaseEnd.ofCode(answer.end()));
+                LeaseVerdict.ofCode(response.verdict()),
+                response.answerHolder(),
+                response.answerToken(),
+                response.answerTtlMs(),
+                response.deadlineMs(),
+                LeaseEnd.ofCode(response.end()));
     }
 
     private void onLease(final DirectBuffer buffer, final int block, final int end) {
@@ -273,7 +273,7 @@ public final class SnapshotAdapter {
         final int nameOffset = nameOffset(SnapshotWaitDecoder.BLOCK_LENGTH, buffer, block, end);
         wait.wrap(buffer, block, header.blockLength(), header.version());
         command.from(wait.clientId(), wait.requestId())
-                .terms(0, wait.ttlMs(), wait.waitMs())
+                .arguments(0, wait.ttlMs(), wait.waitMs())
                 .name(buffer, nameOffset, end - nameOffset);
         state.onWait(command, wait.deadlineMs(), wait.order());
     }
@@ -317,16 +317,16 @@ public final class SnapshotAdapter {
         checkBlock(SnapshotEndDecoder.BLOCK_LENGTH, block, end);
         final SnapshotEndDecoder last =
                 new SnapshotEndDecoder().wrap(buffer, block, header.blockLength(), header.version());
-        check("records", last.records(), tally.records());
-        check("clients", last.clients(), tally.records(SnapshotClientDecoder.TEMPLATE_ID));
-        check("answers", last.answers(), tally.records(SnapshotAnswerDecoder.TEMPLATE_ID));
-        check("leases", last.leases(), tally.records(SnapshotLeaseDecoder.TEMPLATE_ID));
-        check("waits", last.waits(), tally.records(SnapshotWaitDecoder.TEMPLATE_ID));
-        check("routes", last.routes(), tally.records(SnapshotRouteDecoder.TEMPLATE_ID));
-        check("ended", last.ended(), tally.records(SnapshotEndedDecoder.TEMPLATE_ID));
-        check("watches", last.watches(), tally.records(SnapshotWatchDecoder.TEMPLATE_ID));
-        check("crc", last.crc(), tally.crc());
-        handler.onWhole();
+        check("records", last.records(), checksum.records());
+        check("clients", last.clients(), checksum.records(SnapshotClientDecoder.TEMPLATE_ID));
+        check("answers", last.answers(), checksum.records(SnapshotAnswerDecoder.TEMPLATE_ID));
+        check("leases", last.leases(), checksum.records(SnapshotLeaseDecoder.TEMPLATE_ID));
+        check("waits", last.waits(), checksum.records(SnapshotWaitDecoder.TEMPLATE_ID));
+        check("routes", last.routes(), checksum.records(SnapshotRouteDecoder.TEMPLATE_ID));
+        check("ended", last.ended(), checksum.records(SnapshotEndedDecoder.TEMPLATE_ID));
+        check("watches", last.watches(), checksum.records(SnapshotWatchDecoder.TEMPLATE_ID));
+        check("crc", last.crc(), checksum.crc());
+        handler.onComplete();
     }
 
     /** Validates a record that ends with a name, and returns the name's offset. */
@@ -347,10 +347,10 @@ public final class SnapshotAdapter {
         }
     }
 
-    private static void check(final String what, final long said, final long found) {
-        if (said != found) {
+    private static void check(final String field, final long expected, final long found) {
+        if (expected != found) {
             throw new SnapshotException(
-                    "snapshot is incomplete or inconsistent: " + what + "=" + found + " expected=" + said);
+                    "snapshot is incomplete or inconsistent: " + field + "=" + found + " expected=" + expected);
         }
     }
 

@@ -22,10 +22,10 @@ public final class SnapshotChannel {
      *
      * @param idleStrategy the cluster's idle strategy
      */
-    public static RecordSink into(final ExclusivePublication publication, final IdleStrategy idleStrategy) {
-        final Breath breath = new Breath(idleStrategy);
+    public static RecordSink sink(final ExclusivePublication publication, final IdleStrategy idleStrategy) {
+        final Breath keepAlive = new Breath(idleStrategy);
         return (buffer, offset, length) -> {
-            breath.onRecords(1);
+            keepAlive.onRecords(1);
             idleStrategy.reset();
             long result = publication.offer(buffer, offset, length);
             while (result < 0) {
@@ -57,9 +57,9 @@ public final class SnapshotChannel {
                 failure[0] = e;
             }
         };
-        final Breath breath = new Breath(idleStrategy);
+        final Breath keepAlive = new Breath(idleStrategy);
         idleStrategy.reset();
-        while (!adapter.isWhole()) {
+        while (!adapter.isComplete()) {
             final int fragments = image.poll(handler, FRAGMENT_LIMIT);
             if (failure[0] != null) {
                 throw failure[0];
@@ -67,7 +67,7 @@ public final class SnapshotChannel {
             if (fragments == 0 && (image.isClosed() || image.isEndOfStream())) {
                 throw new SnapshotException("snapshot is truncated: position=" + image.position());
             }
-            breath.onRecords(fragments);
+            keepAlive.onRecords(fragments);
             idleStrategy.idle(fragments);
         }
     }

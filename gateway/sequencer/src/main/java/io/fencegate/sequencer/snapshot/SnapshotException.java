@@ -7,11 +7,11 @@ package io.fencegate.sequencer.snapshot;
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    SnapshotException(final String fact) {
-        super(fact);
+    SnapshotException(final String message) {
+        super(message);
     }
 
-    SnapshotException(final String fact, final Throwable cause) {
-        super(fact, cause);
+    SnapshotException(final String message, final Throwable cause) {
+        super(message, cause);
     }
 }

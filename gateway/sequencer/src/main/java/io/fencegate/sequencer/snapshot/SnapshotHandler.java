@@ -19,7 +19,7 @@ public interface SnapshotHandler {
     void onBegin(long logPosition, long timerId, boolean timerIsRunning);
 
     /** Receives the bootstrap state. The configuration's digest is meaningful only if the cluster was bootstrapped. */
-    void onCharter(boolean isFounded, long digest);
+    void onBootstrap(boolean isBootstrapped, long digest);
 
     /** Receives the live seal keys. */
     void onKeys(LiveKeys keys);
@@ -28,7 +28,7 @@ public interface SnapshotHandler {
     void onRoute(long clientId, long sessionId);
 
     /** Reports that the snapshot is complete and verified, so its contents can take effect. */
-    void onWhole();
+    void onComplete();
 
     /** Receives the cluster's feature level. Not called for level 1. */
     default void onFeatureLevel(final int level) {}

@@ -40,7 +40,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes one snapshot. Call {@link #begin}, {@link #charter} and {@link #keys}, visit the lease state, write the
+ * Encodes one snapshot. Call {@link #begin}, {@link #bootstrap} and {@link #keys}, visit the lease state, write the
  * routes, feature level and labels, and call {@link #end}.
  *
  * <p>Used once, by the thread that takes the snapshot.
@@ -48,10 +48,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SnapshotPublisher implements LeaseStateVisitor {
     private final RecordSink sink;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
-    private final SnapshotTally tally = new SnapshotTally(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
+    private final SnapshotTally checksum = new SnapshotTally(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SnapshotClientEncoder client = new SnapshotClientEncoder();
-    private final SnapshotAnswerEncoder answer = new SnapshotAnswerEncoder();
+    private final SnapshotAnswerEncoder response = new SnapshotAnswerEncoder();
     private final SnapshotLeaseEncoder lease = new SnapshotLeaseEncoder();
     private final SnapshotWaitEncoder wait = new SnapshotWaitEncoder();
     private final SnapshotEndedEncoder ended = new SnapshotEndedEncoder();
@@ -82,12 +82,12 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     }
 
     /** Writes the second record: whether the cluster is bootstrapped, and the digest of its configuration. */
-    public void charter(final boolean isFounded, final long digest) {
-        final SnapshotCharterEncoder charter = new SnapshotCharterEncoder()
+    public void bootstrap(final boolean isBootstrapped, final long digest) {
+        final SnapshotCharterEncoder bootstrap = new SnapshotCharterEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
                 .digest(digest)
-                .isFounded((short) (isFounded ? 1 : 0));
-        put(SnapshotCharterEncoder.TEMPLATE_ID, charter.encodedLength());
+                .isFounded((short) (isBootstrapped ? 1 : 0));
+        put(SnapshotCharterEncoder.TEMPLATE_ID, bootstrap.encodedLength());
     }
 
     /** Writes the cluster's feature level, which must be at least 2. */
@@ -193,7 +193,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     }
 
     @Override
-    public void onAnswer(
+    public void onResponse(
             final CommandKind kind,
             final LeaseCommand command,
             final LeaseVerdict verdict,
@@ -202,7 +202,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
             final long ttlMs,
             final long deadlineMs,
             final LeaseEnd end) {
-        answer.wrapAndApplyHeader(buffer, 0, header)
+        response.wrapAndApplyHeader(buffer, 0, header)
                 .requestId(command.requestId())
                 .token(command.token())
                 .ttlMs(command.ttlMs())
@@ -218,7 +218,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
                 .verdict((short) verdict.code())
                 .end((short) end.code())
                 .putResource(command.nameBuffer(), command.nameOffset(), command.nameLength());
-        put(SnapshotAnswerEncoder.TEMPLATE_ID, answer.encodedLength());
+        put(SnapshotAnswerEncoder.TEMPLATE_ID, response.encodedLength());
     }
 
     @Override
@@ -290,15 +290,15 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     public void end() {
         final SnapshotEndEncoder end = new SnapshotEndEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
-                .records(tally.records())
-                .clients(tally.records(SnapshotClientEncoder.TEMPLATE_ID))
-                .answers(tally.records(SnapshotAnswerEncoder.TEMPLATE_ID))
-                .leases(tally.records(SnapshotLeaseEncoder.TEMPLATE_ID))
-                .waits(tally.records(SnapshotWaitEncoder.TEMPLATE_ID))
-                .routes(tally.records(SnapshotRouteEncoder.TEMPLATE_ID))
-                .ended(tally.records(SnapshotEndedEncoder.TEMPLATE_ID))
-                .watches(tally.records(SnapshotWatchEncoder.TEMPLATE_ID))
-                .crc(tally.crc());
+                .records(checksum.records())
+                .clients(checksum.records(SnapshotClientEncoder.TEMPLATE_ID))
+                .answers(checksum.records(SnapshotAnswerEncoder.TEMPLATE_ID))
+                .leases(checksum.records(SnapshotLeaseEncoder.TEMPLATE_ID))
+                .waits(checksum.records(SnapshotWaitEncoder.TEMPLATE_ID))
+                .routes(checksum.records(SnapshotRouteEncoder.TEMPLATE_ID))
+                .ended(checksum.records(SnapshotEndedEncoder.TEMPLATE_ID))
+                .watches(checksum.records(SnapshotWatchEncoder.TEMPLATE_ID))
+                .crc(checksum.crc());
         sink.onRecord(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + end.encodedLength());
     }
 
@@ -312,7 +312,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     private void put(final int templateId, final int encodedLength) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encodedLength;
         SchemaHistory.SNAPSHOT.stamp(buffer);
-        tally.onRecord(templateId, buffer, 0, length);
+        checksum.onRecord(templateId, buffer, 0, length);
         sink.onRecord(buffer, 0, length);
     }
 }

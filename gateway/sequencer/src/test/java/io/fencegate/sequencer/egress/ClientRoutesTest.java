@@ -118,7 +118,7 @@ class ClientRoutesTest {
         for (long client = 1; client <= 3; client++) {
             lived.onCommand(client, 100 + client);
         }
-        final Map<LeaseLimit, Long> one = new EnumMap<>(LeaseLimit.all(limits.now()::valueOf));
+        final Map<LeaseLimit, Long> one = new EnumMap<>(LeaseLimit.all(limits.current()::valueOf));
         one.put(LeaseLimit.CLIENTS, 1L);
         assertNull(limits.change(new LimitChange(9, 1, 0, one)));
         final ClientRoutes restored = new ClientRoutes(limits);

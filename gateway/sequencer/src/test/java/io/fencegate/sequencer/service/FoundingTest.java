@@ -77,7 +77,7 @@ class FoundingTest {
 
         final UnfitNodeException stopped = assertThrows(UnfitNodeException.class, () -> rig.fire(others, 1001));
 
-        assertEquals(Difference.CHARTER, stopped.difference());
+        assertEquals(Difference.CONFIGURATION, stopped.mismatch());
         assertTrue(
                 stopped.getMessage()
                         .startsWith("this node's settings differ from the cluster's bootstrap configuration: members=1"
@@ -126,7 +126,7 @@ class FoundingTest {
                 UnfitNodeException.class,
                 () -> new ServiceRig(1, new Charter(1, 200, ServiceRig.LIMITS)).startFrom(snapshot, rig.logPosition()));
 
-        assertEquals(Difference.CHARTER, stopped.difference());
+        assertEquals(Difference.CONFIGURATION, stopped.mismatch());
         assertTrue(stopped.getMessage().contains("tickMs=200"), stopped::getMessage);
     }
 

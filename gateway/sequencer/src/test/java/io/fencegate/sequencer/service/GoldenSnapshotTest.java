@@ -54,7 +54,7 @@ final class GoldenSnapshotTest {
         final SnapshotAdapter adapter = told.adapter();
         golden.forEach(record -> adapter.onRecord(new UnsafeBuffer(record), 0, record.length));
 
-        assertTrue(adapter.isWhole());
+        assertTrue(adapter.isComplete());
         assertEquals(String.join("\n", lines(TOLD)), String.join("\n", told.lines()));
     }
 

@@ -69,7 +69,7 @@ class KeyRotationTest {
                 UnfitNodeException.class,
                 () -> List.copyOf(other.timers.keySet()).forEach(id -> rig.fire(id, 1000)));
 
-        assertEquals(Difference.KEY, stopped.difference());
+        assertEquals(Difference.KEY, stopped.mismatch());
         final String name = String.format("%016x", ONE.fingerprint()).substring(0, 15) + "?";
         assertTrue(stopped.getMessage().contains("fingerprint=" + name + " keysInFile=1"), stopped::getMessage);
     }
@@ -209,7 +209,7 @@ class KeyRotationTest {
         final UnfitNodeException stopped =
                 assertThrows(UnfitNodeException.class, () -> change(rig, Action.ADD, TWO, ONE, 1));
 
-        assertEquals(Difference.KEY, stopped.difference());
+        assertEquals(Difference.KEY, stopped.mismatch());
         assertTrue(stopped.getMessage().contains(String.format("fingerprint=%016x ", TWO.fingerprint())));
         assertEquals(1, stopped.getMessage().lines().count());
         assertEquals(2, reads[0]);
@@ -243,7 +243,7 @@ class KeyRotationTest {
         request = 0;
         final UnfitNodeException stopped =
                 assertThrows(UnfitNodeException.class, () -> rotated(SealKey.Source.of(TWO)));
-        assertEquals(Difference.KEY, stopped.difference());
+        assertEquals(Difference.KEY, stopped.mismatch());
 
         final ServiceRig behind =
                 new ServiceRig(SealKey.Source.of(TWO)).startFrom(first.snapshot(), first.logPosition());
@@ -288,7 +288,7 @@ class KeyRotationTest {
         final byte[] end = records.get(records.size() - 1);
 
         assertThrows(UnfitNodeException.class, () -> adapter.onRecord(new UnsafeBuffer(end), 0, end.length));
-        assertFalse(adapter.isWhole());
+        assertFalse(adapter.isComplete());
     }
 
     /** A node whose log founds the cluster with the first key, whatever is in its file besides. */

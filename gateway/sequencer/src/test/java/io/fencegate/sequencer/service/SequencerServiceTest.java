@@ -186,7 +186,7 @@ class SequencerServiceTest {
         final LeaseLimits others = new LeaseLimits(100, 10, 50, 20, 5, 4, 9, 60_000);
         final UnfitNodeException changed = assertThrows(
                 UnfitNodeException.class, () -> new ServiceRig(1, others).startFrom(snapshot, rig.logPosition()));
-        assertEquals(Difference.CHARTER, changed.difference());
+        assertEquals(Difference.CONFIGURATION, changed.mismatch());
         assertTrue(changed.getMessage().contains("answersPerClient=9"), changed::getMessage);
     }
 

@@ -117,12 +117,12 @@ final class ServiceRig {
         for (final byte[] bytes : snapshot) {
             adapter.onRecord(new UnsafeBuffer(bytes), 0, bytes.length);
         }
-        return adapter.isWhole();
+        return adapter.isComplete();
     }
 
     List<byte[]> snapshot() {
         final List<byte[]> records = new ArrayList<>();
-        service.tell((in, offset, length) -> {
+        service.writeState((in, offset, length) -> {
             final byte[] bytes = new byte[length];
             in.getBytes(offset, bytes);
             records.add(bytes);

@@ -149,7 +149,7 @@ class SnapshotAdapterTest {
         for (final byte[] bytes : snapshot) {
             adapter.onRecord(new UnsafeBuffer(bytes), 0, bytes.length);
         }
-        return adapter.isWhole();
+        return adapter.isComplete();
     }
 
     private static List<byte[]> records() {
@@ -161,7 +161,7 @@ class SnapshotAdapterTest {
         });
         final LeaseCommand command = new LeaseCommand().name(NAME, 0, NAME.capacity());
         publisher.begin(4096, 12, true);
-        publisher.charter(true, 4077);
+        publisher.bootstrap(true, 4077);
         publisher.keys(KEYS);
         publisher.onClock(3, 1_700_000_000_000L, 5000);
         publisher.onTokens(65_536, 3, 9);
@@ -172,19 +172,19 @@ class SnapshotAdapterTest {
         publisher.onRule(new AccessRule("root", "", 15));
         publisher.onClient(7, new Principal("alice"), -100, true, 0);
         publisher.onEnded(5, LeaseEnd.REVOKED);
-        command.from(7, 2).terms(11, 1000, 0);
-        publisher.onAnswer(CommandKind.RENEW, command, LeaseVerdict.RENEWED, 7, 11, 1000, 6000, LeaseEnd.UNKNOWN);
+        command.from(7, 2).arguments(11, 1000, 0);
+        publisher.onResponse(CommandKind.RENEW, command, LeaseVerdict.RENEWED, 7, 11, 1000, 6000, LeaseEnd.UNKNOWN);
         command.from(7, 3).waitRequestId(1);
-        publisher.onAnswer(CommandKind.CANCEL_WAIT, command, LeaseVerdict.LEASE_LOST, 8, 12, 0, 0, LeaseEnd.EXPIRED);
-        command.from(7, 4).terms(13, 0, 0).proven(-6, 5);
-        publisher.onAnswer(
+        publisher.onResponse(CommandKind.CANCEL_WAIT, command, LeaseVerdict.LEASE_LOST, 8, 12, 0, 0, LeaseEnd.EXPIRED);
+        command.from(7, 4).arguments(13, 0, 0).proven(-6, 5);
+        publisher.onResponse(
                 CommandKind.RAISE_FLOOR, command, LeaseVerdict.FLOOR_RAISED, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
-        command.from(7, 5).terms(13, 0, 0).name(NAME, 0, 0);
-        publisher.onAnswer(CommandKind.SET_FLOOR, command, LeaseVerdict.FLOOR_KEPT, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
+        command.from(7, 5).arguments(13, 0, 0).name(NAME, 0, 0);
+        publisher.onResponse(CommandKind.SET_FLOOR, command, LeaseVerdict.FLOOR_KEPT, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
         command.name(NAME, 0, NAME.capacity());
         publisher.onClient(8, Principal.ANONYMOUS, 99, false, 4000);
         publisher.onLease(7, 11, 1000, 6000, NAME, 0, NAME.capacity());
-        publisher.onWait(command.from(8, 1).terms(0, 500, 300), 5300, 44);
+        publisher.onWait(command.from(8, 1).arguments(0, 500, 300), 5300, 44);
         publisher.onWatch(2, command.from(9, 6).name(NAME, 0, 2), 101);
         publisher.onWatch(4, command.from(9, 7).by(new Principal("root")).name(NAME, 0, 0), 102);
         publisher.onRoute(7, 101);

@@ -40,7 +40,7 @@ public final class ToldState implements SnapshotHandler {
     }
 
     @Override
-    public void onCharter(final boolean isFounded, final long digest) {
+    public void onBootstrap(final boolean isFounded, final long digest) {
         lines.add("charter founded=" + isFounded + " digest=" + digest);
     }
 
@@ -50,7 +50,7 @@ public final class ToldState implements SnapshotHandler {
     }
 
     @Override
-    public void onWhole() {
+    public void onComplete() {
         lines.add("whole");
     }
 

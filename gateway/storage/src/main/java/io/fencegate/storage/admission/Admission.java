@@ -31,29 +31,29 @@ final class Admission {
     }
 
     private final Aeron aeron;
-    private final Entrance entrance;
+    private final Entrance group;
     private final Image requests;
-    private final long answersId;
+    private final long responsesRegistrationId;
     private final long deadlineNs;
     private final Logins logins;
-    private ExclusivePublication answers;
-    private ReadPosition read;
+    private ExclusivePublication responses;
+    private ReadPosition readPosition;
     private LoginAdapter login;
     private State state = State.ADDING;
 
     Admission(
             final Aeron aeron,
-            final Entrance entrance,
+            final Entrance group,
             final Image requests,
-            final String answersChannel,
+            final String responsesChannel,
             final long deadlineNs,
             final Logins logins) {
         this.aeron = aeron;
-        this.entrance = entrance;
+        this.group = group;
         this.requests = requests;
         this.deadlineNs = deadlineNs;
         this.logins = logins;
-        answersId = aeron.asyncAddExclusivePublication(answersChannel, entrance.answersStreamId());
+        responsesRegistrationId = aeron.asyncAddExclusivePublication(responsesChannel, group.responsesStreamId());
     }
 
     /** Advances as far as possible, and returns the new state. */
@@ -61,8 +61,8 @@ final class Admission {
         if (state == State.ADDING) {
             add();
         }
-        if (state == State.CONNECTING && answers.isConnected()) {
-            login = logins.areRequired() ? new LoginAdapter(logins, requests, answers) : null;
+        if (state == State.CONNECTING && responses.isConnected()) {
+            login = logins.isRequired() ? new LoginAdapter(logins, requests, responses) : null;
             state = login == null ? State.ADMITTED : State.LOGGING_IN;
         }
         if (state == State.LOGGING_IN) {
@@ -76,9 +76,9 @@ final class Admission {
 
     private void add() {
         try {
-            answers = aeron.getExclusivePublication(answersId);
-            if (answers != null) {
-                read = new ReadPosition(aeron.countersReader(), answers);
+            responses = aeron.getExclusivePublication(responsesRegistrationId);
+            if (responses != null) {
+                readPosition = new ReadPosition(aeron.countersReader(), responses);
                 state = State.CONNECTING;
             }
         } catch (final RegistrationException notAResponseClient) {
@@ -87,10 +87,10 @@ final class Admission {
     }
 
     private void logIn() {
-        final LoginAttempt.State told = login.poll();
-        if (told == LoginAttempt.State.LET_IN) {
+        final LoginAttempt.State loginState = login.poll();
+        if (loginState == LoginAttempt.State.AUTHENTICATED) {
             state = State.ADMITTED;
-        } else if (told == LoginAttempt.State.REFUSED) {
+        } else if (loginState == LoginAttempt.State.REFUSED) {
             state = State.FAILED;
         }
     }
@@ -111,15 +111,15 @@ final class Admission {
 
     /** Closes the response publication, or cancels its registration. */
     void abandon() {
-        if (answers != null) {
-            answers.close();
+        if (responses != null) {
+            responses.close();
         } else {
-            aeron.asyncRemovePublication(answersId);
+            aeron.asyncRemovePublication(responsesRegistrationId);
         }
     }
 
-    Entrance entrance() {
-        return entrance;
+    Entrance group() {
+        return group;
     }
 
     Image requests() {
@@ -127,12 +127,12 @@ final class Admission {
     }
 
     /** Returns the response publication, or null until it is added. */
-    ExclusivePublication answers() {
-        return answers;
+    ExclusivePublication responses() {
+        return responses;
     }
 
     /** Returns the client's position in its responses, or null until the publication is added. */
-    ReadPosition read() {
-        return read;
+    ReadPosition readPosition() {
+        return readPosition;
     }
 }

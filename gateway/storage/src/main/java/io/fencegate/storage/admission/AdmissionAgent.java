@@ -35,29 +35,29 @@ public final class AdmissionAgent implements Agent {
     public static final String ROLE_NAME = "gate-admission";
 
     /** High, because the driver's broadcast does not wait, and disconnects a client that falls behind. */
-    private static final int WORDS_PER_TURN = 1_000;
+    private static final int CONDUCTOR_INVOCATIONS_PER_CYCLE = 1_000;
 
-    private static final int REJECTIONS_PER_TURN = 4;
+    private static final int REJECTIONS_PER_CYCLE = 4;
 
     /** Clients above the session limit that are still admitted, in order to receive {@code SESSION_LIMIT}. */
     static final int REFUSED_CHANNELS_MAX = 16;
 
     private final List<Subscription> subscriptions = new ArrayList<>();
-    private final LongArrayList subscriptionsAsked = new LongArrayList();
+    private final LongArrayList subscriptionIds = new LongArrayList();
     private final ArrayDeque<Image> arrivals = new ArrayDeque<>();
     private final ArrayDeque<Rejection> rejections = new ArrayDeque<>();
-    private final ArrayList<Admission> admissions = new ArrayList<>();
-    private final List<Entrance> entrances;
+    private final ArrayList<Admission> pendingClients = new ArrayList<>();
+    private final List<Entrance> groups;
     private final Aeron aeron;
     private final AgentInvoker conductor;
     private final ImagesInUse inUse;
     private final Endpoints endpoints;
     private final SessionLimits limits;
     private final Logins logins;
-    private final Farewells farewells = new Farewells();
+    private final Farewells closer = new Farewells();
     private final NanoClock clock;
     private final CompletableFuture<Void> listening = new CompletableFuture<>();
-    private volatile boolean listenAsked;
+    private volatile boolean isListenRequested;
 
     /** A client that is to be disconnected without being admitted. */
     private record Rejection(Image image, String reason) {}
@@ -66,14 +66,14 @@ public final class AdmissionAgent implements Agent {
      * Creates the agent. Clients cannot connect until {@link #listen()}.
      *
      * @param aeron the client whose conductor this agent invokes
-     * @param line takes the clients that write and read, up to {@link #channelsMax}
+     * @param sessions takes the clients that write and read, up to {@link #channelsMax}
      * @param replays takes the clients that request a replay
      */
     public AdmissionAgent(
             final Aeron aeron,
             final Endpoints endpoints,
             final SessionLimits limits,
-            final Handover line,
+            final Handover sessions,
             final Handover replays,
             final Logins logins,
             final NanoClock clock) {
@@ -81,8 +81,8 @@ public final class AdmissionAgent implements Agent {
         this.endpoints = endpoints;
         this.limits = limits;
         this.logins = logins;
-        entrances = List.of(
-                new Entrance(GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, line, limits),
+        groups = List.of(
+                new Entrance(GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, sessions, limits),
                 new Entrance(GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, replays, limits.withoutPipeline()));
         this.clock = clock;
         conductor = aeron.conductorAgentInvoker();
@@ -100,19 +100,19 @@ public final class AdmissionAgent implements Agent {
      * @return completes when the gateway listens, or fails with Aeron's error for an endpoint
      */
     public Future<Void> listen() {
-        listenAsked = true;
+        isListenRequested = true;
         return listening;
     }
 
     @Override
     public int doWork() {
-        return hearDriver()
-                + beginListening()
-                + takeBack()
-                + beginAdmissions()
+        return invokeConductor()
+                + startListening()
+                + closeEnded()
+                + startAdmissions()
                 + pollAdmissions()
                 + rejectSome()
-                + farewells.poll(clock.nanoTime());
+                + closer.poll(clock.nanoTime());
     }
 
     @Override
@@ -123,36 +123,36 @@ public final class AdmissionAgent implements Agent {
     @Override
     public void onClose() {
         listening.completeExceptionally(new IllegalStateException("the gateway's admission agent has stopped"));
-        takeBack();
-        admissions.forEach(Admission::abandon);
-        farewells.close();
+        closeEnded();
+        pendingClients.forEach(Admission::abandon);
+        closer.close();
         CloseHelper.closeAll(subscriptions);
     }
 
-    private int hearDriver() {
-        int words = 0;
-        while (words < WORDS_PER_TURN && conductor.invoke() > 0) {
-            words++;
+    private int invokeConductor() {
+        int invocations = 0;
+        while (invocations < CONDUCTOR_INVOCATIONS_PER_CYCLE && conductor.invoke() > 0) {
+            invocations++;
         }
-        return words;
+        return invocations;
     }
 
     /** Subscribes asynchronously, because a killed process may have stalled the driver. */
-    private int beginListening() {
-        if (!listenAsked || listening.isDone()) {
+    private int startListening() {
+        if (!isListenRequested || listening.isDone()) {
             return 0;
         }
-        if (subscriptionsAsked.isEmpty()) {
+        if (subscriptionIds.isEmpty()) {
             if (endpoints.isIpc()) {
-                askFor(Endpoints.IPC_REQUESTS);
+                subscribe(Endpoints.IPC_REQUESTS);
             }
             if (endpoints.isUdp()) {
-                askFor(endpoints.udpRequestsChannel());
+                subscribe(endpoints.udpRequestsChannel());
             }
         }
         try {
-            while (subscriptions.size() < subscriptionsAsked.size()) {
-                final Subscription added = aeron.getSubscription(subscriptionsAsked.getLong(subscriptions.size()));
+            while (subscriptions.size() < subscriptionIds.size()) {
+                final Subscription added = aeron.getSubscription(subscriptionIds.getLong(subscriptions.size()));
                 if (added == null) {
                     return 0;
                 }
@@ -165,29 +165,29 @@ public final class AdmissionAgent implements Agent {
         return 1;
     }
 
-    private void askFor(final String channel) {
-        for (final Entrance entrance : entrances) {
+    private void subscribe(final String channel) {
+        for (final Entrance group : groups) {
             // The callbacks run inside conductor.invoke(), where Aeron must not be called.
-            subscriptionsAsked.addLong(aeron.asyncAddSubscription(
-                    channel, entrance.requestsStreamId(), arrivals::add, inUse::onUnavailable));
+            subscriptionIds.addLong(aeron.asyncAddSubscription(
+                    channel, group.requestsStreamId(), arrivals::add, inUse::onUnavailable));
         }
     }
 
-    private int beginAdmissions() {
+    private int startAdmissions() {
         int count = 0;
         for (Image image = arrivals.poll(); image != null; image = arrivals.poll()) {
-            final Entrance entrance = entranceOf(image);
-            if (!Endpoints.isTaken(image.subscription().channel(), image.termBufferLength())) {
+            final Entrance group = groupOf(image);
+            if (!Endpoints.isTermLengthAllowed(image.subscription().channel(), image.termBufferLength())) {
                 rejections.add(new Rejection(
                         image,
                         "the client's term buffer is too large: termLengthMax=" + Endpoints.UDP_TERM_LENGTH_MAX));
             } else if (image.joinPosition() != 0) {
                 rejections.add(new Rejection(image, "the client's session has ended: connect again"));
-            } else if (!entrance.enter()) {
+            } else if (!group.tryReserveSlot()) {
                 logins.onNoRoom();
                 rejections.add(new Rejection(image, Verdict.SESSION_LIMIT.name()));
             } else {
-                admissions.add(begin(entrance, image));
+                pendingClients.add(startAdmission(group, image));
             }
             count++;
         }
@@ -197,7 +197,7 @@ public final class AdmissionAgent implements Agent {
     /** Each rejection waits for the driver, so they are limited: a flood of them must not delay admissions. */
     private int rejectSome() {
         int count = 0;
-        while (count < REJECTIONS_PER_TURN && !rejections.isEmpty()) {
+        while (count < REJECTIONS_PER_CYCLE && !rejections.isEmpty()) {
             final Rejection next = rejections.remove();
             reject(next.image, next.reason);
             count++;
@@ -205,34 +205,34 @@ public final class AdmissionAgent implements Agent {
         return count;
     }
 
-    private Entrance entranceOf(final Image image) {
-        final Entrance first = entrances.get(0);
-        return image.subscription().streamId() == first.requestsStreamId() ? first : entrances.get(1);
+    private Entrance groupOf(final Image image) {
+        final Entrance first = groups.get(0);
+        return image.subscription().streamId() == first.requestsStreamId() ? first : groups.get(1);
     }
 
-    private Admission begin(final Entrance entrance, final Image image) {
+    private Admission startAdmission(final Entrance group, final Image image) {
         final boolean isIpcClient =
                 Endpoints.IPC_REQUESTS.equals(image.subscription().channel());
-        final String channel = endpoints.answersChannel(isIpcClient, image.correlationId());
-        return new Admission(aeron, entrance, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
+        final String channel = endpoints.responsesChannel(isIpcClient, image.correlationId());
+        return new Admission(aeron, group, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
     }
 
     private int pollAdmissions() {
         int work = 0;
         final long nowNs = clock.nanoTime();
-        for (int i = admissions.size() - 1; i >= 0; i--) {
-            final Admission admission = admissions.get(i);
-            switch (admission.poll(nowNs)) {
+        for (int i = pendingClients.size() - 1; i >= 0; i--) {
+            final Admission client = pendingClients.get(i);
+            switch (client.poll(nowNs)) {
                 case ADMITTED:
-                    ArrayListUtil.fastUnorderedRemove(admissions, i);
-                    inUse.add(admission.requests());
-                    admission.entrance().admit(admission, nowNs);
+                    ArrayListUtil.fastUnorderedRemove(pendingClients, i);
+                    inUse.add(client.requests());
+                    client.group().admit(client, nowNs);
                     work++;
                     break;
                 case FAILED:
-                    ArrayListUtil.fastUnorderedRemove(admissions, i);
-                    sayFarewell(admission, nowNs);
-                    reject(admission.requests(), admission.reason());
+                    ArrayListUtil.fastUnorderedRemove(pendingClients, i);
+                    closeFailed(client, nowNs);
+                    reject(client.requests(), client.reason());
                     work++;
                     break;
                 default:
@@ -242,30 +242,30 @@ public final class AdmissionAgent implements Agent {
         return work;
     }
 
-    private void sayFarewell(final Admission refused, final long nowNs) {
-        if (refused.answers() == null) {
+    private void closeFailed(final Admission refused, final long nowNs) {
+        if (refused.responses() == null) {
             refused.abandon();
-            refused.entrance().leave();
+            refused.group().releaseSlot();
         } else {
-            farewells.add(refused.answers(), refused.read(), refused.entrance(), limits.answerTimeoutNs(), nowNs);
+            closer.add(refused.responses(), refused.readPosition(), refused.group(), limits.answerTimeoutNs(), nowNs);
         }
     }
 
-    private int takeBack() {
-        return takeBack(entrances.get(0)) + takeBack(entrances.get(1));
+    private int closeEnded() {
+        return closeEnded(groups.get(0)) + closeEnded(groups.get(1));
     }
 
-    private int takeBack(final Entrance entrance) {
+    private int closeEnded(final Entrance group) {
         int work = 0;
-        for (ClientChannel channel = entrance.pollLeft(); channel != null; channel = entrance.pollLeft()) {
+        for (ClientChannel channel = group.pollEnded(); channel != null; channel = group.pollEnded()) {
             inUse.remove(channel.requests());
             if (channel.end() == SessionEnd.GATEWAY_CLOSED) {
                 // The driver disconnects all clients when the gateway is gone. Rejecting each would be slow.
                 channel.answers().close();
             } else {
                 // A client whose responses were blocked has already used up the timeout.
-                final long patienceNs = channel.end() == SessionEnd.ANSWERS_BLOCKED ? 0 : limits.answerTimeoutNs();
-                farewells.add(channel.answers(), channel.read(), entrance, patienceNs, clock.nanoTime());
+                final long timeoutNs = channel.end() == SessionEnd.ANSWERS_BLOCKED ? 0 : limits.answerTimeoutNs();
+                closer.add(channel.answers(), channel.read(), group, timeoutNs, clock.nanoTime());
                 reject(channel.requests(), channel.end().name());
             }
             work++;

@@ -16,12 +16,12 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     public static final String IPC_REQUESTS = "aeron:ipc";
 
     /** In bytes. Aeron limits a message to an eighth of a term. */
-    static final int ANSWERS_TERM_LENGTH = 1 << 20;
+    static final int RESPONSES_TERM_LENGTH = 1 << 20;
 
     /** In bytes. The gateway's host allocates three such terms for each UDP client's requests. */
     static final int UDP_TERM_LENGTH_MAX = 16 << 20;
 
-    private static final String ANSWERS_OPTIONS = "|term-length=" + ANSWERS_TERM_LENGTH + "|response-correlation-id=";
+    private static final String RESPONSES_OPTIONS = "|term-length=" + RESPONSES_TERM_LENGTH + "|response-correlation-id=";
 
     /**
      * Creates the endpoints without opening any sockets.
@@ -73,16 +73,16 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     }
 
     /** Checks the term length of a request log. An IPC log belongs to the client, and has no limit. */
-    static boolean isTaken(final String channel, final int termLength) {
+    static boolean isTermLengthAllowed(final String channel, final int termLength) {
         return channel.equals(IPC_REQUESTS) || termLength <= UDP_TERM_LENGTH_MAX;
     }
 
     /** Returns the response channel of the client whose request image has this correlation ID. */
-    String answersChannel(final boolean isIpcClient, final long imageCorrelationId) {
-        final String way = isIpcClient
+    String responsesChannel(final boolean isIpcClient, final long imageCorrelationId) {
+        final String channel = isIpcClient
                 ? "aeron:ipc?control-mode=response"
                 : "aeron:udp?control-mode=response|control=" + udpAnswers;
-        return way + ANSWERS_OPTIONS + imageCorrelationId;
+        return channel + RESPONSES_OPTIONS + imageCorrelationId;
     }
 
     private static void checkEndpoint(final String endpoint) {

@@ -12,18 +12,18 @@ import io.fencegate.storage.session.SessionLimits;
  */
 final class Entrance {
     private final int requestsStreamId;
-    private final int answersStreamId;
+    private final int responsesStreamId;
     private final Handover handover;
     private final SessionLimits limits;
     private int clients;
 
     Entrance(
             final int requestsStreamId,
-            final int answersStreamId,
+            final int responsesStreamId,
             final Handover handover,
             final SessionLimits limits) {
         this.requestsStreamId = requestsStreamId;
-        this.answersStreamId = answersStreamId;
+        this.responsesStreamId = responsesStreamId;
         this.handover = handover;
         this.limits = limits;
     }
@@ -32,12 +32,12 @@ final class Entrance {
         return requestsStreamId;
     }
 
-    int answersStreamId() {
-        return answersStreamId;
+    int responsesStreamId() {
+        return responsesStreamId;
     }
 
     /** Reserves a slot for a new client. Returns false if none is free. */
-    boolean enter() {
+    boolean tryReserveSlot() {
         if (clients == handover.channelsMax()) {
             return false;
         }
@@ -46,18 +46,18 @@ final class Entrance {
     }
 
     /** Releases a client's slot. */
-    void leave() {
+    void releaseSlot() {
         clients--;
     }
 
     /** Creates the session of a client that is connected and logged in, and hands it to its agent. */
-    void admit(final Admission admission, final long nowNs) {
-        final Session session = new Session(limits, nowNs, admission.prefix(), admission.principal());
-        handover.admit(new ClientChannel(admission.requests(), admission.answers(), session, admission.read()));
+    void admit(final Admission client, final long nowNs) {
+        final Session session = new Session(limits, nowNs, client.prefix(), client.principal());
+        handover.admit(new ClientChannel(client.requests(), client.responses(), session, client.readPosition()));
     }
 
-    /** Returns a client whose session has ended, or null. It holds its slot until {@link #leave}. */
-    ClientChannel pollLeft() {
+    /** Returns a client whose session has ended, or null. It holds its slot until {@link #releaseSlot}. */
+    ClientChannel pollEnded() {
         return handover.pollLeft();
     }
 }

@@ -15,78 +15,78 @@ import org.agrona.collections.ArrayListUtil;
  * <p>The admission agent's thread.
  */
 final class Farewells implements AutoCloseable {
-    private final ArrayList<Farewell> farewells = new ArrayList<>();
+    private final ArrayList<Farewell> lingering = new ArrayList<>();
 
     /** One client's publication, and its progress in reading it. */
     private static final class Farewell {
-        private final ExclusivePublication answers;
-        private final Entrance entrance;
-        private final ReadPosition read;
-        private final long patienceNs;
-        private long readPosition;
-        private long readNs;
+        private final ExclusivePublication responses;
+        private final Entrance group;
+        private final ReadPosition readPosition;
+        private final long timeoutNs;
+        private long lastPosition;
+        private long progressNs;
 
         private Farewell(
-                final ExclusivePublication answers,
-                final Entrance entrance,
-                final ReadPosition read,
-                final long patienceNs,
+                final ExclusivePublication responses,
+                final Entrance group,
+                final ReadPosition readPosition,
+                final long timeoutNs,
                 final long nowNs) {
-            this.answers = answers;
-            this.entrance = entrance;
-            this.read = read;
-            this.patienceNs = patienceNs;
-            readNs = nowNs;
+            this.responses = responses;
+            this.group = group;
+            this.readPosition = readPosition;
+            this.timeoutNs = timeoutNs;
+            progressNs = nowNs;
         }
     }
 
     /**
      * Schedules a publication to be closed.
      *
-     * @param entrance where the client's slot is released
-     * @param patienceNs how long the client may read nothing before the rest is discarded
+     * @param group where the client's slot is released
+     * @param timeoutNs how long the client may read nothing before the rest is discarded
      */
     void add(
-            final ExclusivePublication answers,
-            final ReadPosition read,
-            final Entrance entrance,
-            final long patienceNs,
+            final ExclusivePublication responses,
+            final ReadPosition readPosition,
+            final Entrance group,
+            final long timeoutNs,
             final long nowNs) {
-        farewells.add(new Farewell(answers, entrance, read, patienceNs, nowNs));
+        lingering.add(new Farewell(responses, group, readPosition, timeoutNs, nowNs));
     }
 
     /** Closes the publications that are drained or have timed out, and returns their number. */
     int poll(final long nowNs) {
         int work = 0;
-        for (int i = farewells.size() - 1; i >= 0; i--) {
-            final Farewell farewell = farewells.get(i);
-            final boolean isRead = isRead(farewell, nowNs);
-            if (isRead || nowNs - farewell.readNs > farewell.patienceNs) {
-                if (!isRead) {
-                    farewell.answers.revokeOnClose();
+        for (int i = lingering.size() - 1; i >= 0; i--) {
+            final Farewell client = lingering.get(i);
+            final boolean isDrained = isDrained(client, nowNs);
+            if (isDrained || nowNs - client.progressNs > client.timeoutNs) {
+                if (!isDrained) {
+                    client.responses.revokeOnClose();
                 }
-                farewell.answers.close();
-                farewell.entrance.leave();
-                ArrayListUtil.fastUnorderedRemove(farewells, i);
+                client.responses.close();
+                client.group.releaseSlot();
+                ArrayListUtil.fastUnorderedRemove(lingering, i);
                 work++;
             }
         }
         return work;
     }
 
-    private boolean isRead(final Farewell farewell, final long nowNs) {
-        final long position = farewell.read.get();
-        if (position > farewell.readPosition) {
-            farewell.readPosition = position;
-            farewell.readNs = nowNs;
+    private boolean isDrained(final Farewell client, final long nowNs) {
+        final long position = client.readPosition.get();
+        if (position > client.lastPosition) {
+            client.lastPosition = position;
+            client.progressNs = nowNs;
         }
-        return position >= farewell.answers.position();
+        return position >= client.responses.position();
     }
 
     /** Closes all publications without waiting. */
     @Override
     public void close() {
-        farewells.forEach(farewell -> farewell.answers.close());
-        farewells.clear();
+        lingering.forEach(client -> client.responses.close());
+        lingering.clear();
     }
 }

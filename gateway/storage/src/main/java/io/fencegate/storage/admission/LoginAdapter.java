@@ -25,7 +25,7 @@ import org.agrona.DirectBuffer;
  */
 final class LoginAdapter implements ControlledFragmentHandler {
     private static final int PART_OFFSET = WireLimits.HEADER_LENGTH + LoginEncodingDecoder.varDataEncodingOffset();
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Logins logins;
@@ -33,10 +33,10 @@ final class LoginAdapter implements ControlledFragmentHandler {
     private final LoginAttempt attempt;
     private final LoginPublisher publisher;
 
-    LoginAdapter(final Logins logins, final Image requests, final ExclusivePublication answers) {
+    LoginAdapter(final Logins logins, final Image requests, final ExclusivePublication responses) {
         this.logins = logins;
         attempt = new LoginAttempt(logins.credentials());
-        publisher = new LoginPublisher(answers);
+        publisher = new LoginPublisher(responses);
         this.requests = FrameReader.of(requests, this, () -> refuse(attempt.onOther(), 0));
     }
 
@@ -45,11 +45,11 @@ final class LoginAdapter implements ControlledFragmentHandler {
         if (!publisher.flush()) {
             return LoginAttempt.State.AWAITED;
         }
-        final LoginAttempt.State told = attempt.state();
-        if (told == LoginAttempt.State.AWAITED || told == LoginAttempt.State.CHALLENGED) {
+        final LoginAttempt.State state = attempt.state();
+        if (state == LoginAttempt.State.AWAITED || state == LoginAttempt.State.CHALLENGED) {
             requests.poll(1);
         }
-        return told;
+        return state;
     }
 
     @Override
@@ -116,7 +116,7 @@ final class LoginAdapter implements ControlledFragmentHandler {
                 && partLength <= LoginEncodingDecoder.lengthMaxValue()
                 && partLength == (buffer.getShort(offset + WireLimits.HEADER_LENGTH, LoginDecoder.BYTE_ORDER) & 0xFFFF);
         if (!isReadable) {
-            return NOTHING;
+            return EMPTY;
         }
         final byte[] part = new byte[partLength];
         buffer.getBytes(offset + PART_OFFSET, part);

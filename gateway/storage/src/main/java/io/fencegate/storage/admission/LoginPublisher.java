@@ -18,34 +18,34 @@ final class LoginPublisher {
     private static final int MESSAGE_LENGTH_MAX = 64;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final AnswerKeeper keeper;
+    private final AnswerKeeper pending;
     private final UnsafeBuffer message;
 
-    LoginPublisher(final ExclusivePublication answers) {
-        keeper = new AnswerKeeper(answers, MESSAGE_LENGTH_MAX);
-        message = keeper.message();
+    LoginPublisher(final ExclusivePublication responses) {
+        pending = new AnswerKeeper(responses, MESSAGE_LENGTH_MAX);
+        message = pending.message();
     }
 
     /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     boolean flush() {
-        return keeper.flush();
+        return pending.flush();
     }
 
     void putChallenge(final byte[] bytes) {
-        keeper.put(new LoginChallengeEncoder()
+        pending.put(new LoginChallengeEncoder()
                 .wrapAndApplyHeader(message, 0, header)
                 .putChallenge(bytes, 0, bytes.length)
                 .encodedLength());
     }
 
     void putAccepted() {
-        keeper.put(new LoginAcceptedEncoder()
+        pending.put(new LoginAcceptedEncoder()
                 .wrapAndApplyHeader(message, 0, header)
                 .encodedLength());
     }
 
     void putRefused(final Verdict verdict, final int templateId) {
-        keeper.put(new RequestRefusedEncoder()
+        pending.put(new RequestRefusedEncoder()
                 .wrapAndApplyHeader(message, 0, header)
                 .correlationId(0)
                 .templateId(templateId)

@@ -23,7 +23,7 @@ public final class Logins {
     }
 
     /** Returns whether clients must log in, which does not change while a gateway runs. */
-    boolean areRequired() {
+    boolean isRequired() {
         return !credentials.book().isEmpty();
     }
 

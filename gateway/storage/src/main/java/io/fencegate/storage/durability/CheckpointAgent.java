@@ -61,7 +61,7 @@ public final class CheckpointAgent implements Agent {
     private final Runnable onMissed;
     private final ErrorHandler errors;
     private final NanoClock clock;
-    private final LastingTime time;
+    private final LastingTime retentionClock;
     private final long backlogLengthMax;
     private Checkpoint last;
     private int segmentLast;
@@ -104,7 +104,7 @@ public final class CheckpointAgent implements Agent {
         triedNs = clock.nanoTime();
         writtenNs = triedNs;
         final long lastUsedNs = TimeUnit.MILLISECONDS.toNanos(journal.lastUsedMs());
-        time = new LastingTime(Math.min(lastUsedNs, wallNs()), triedNs, config.retainedNs());
+        retentionClock = new LastingTime(Math.min(lastUsedNs, wallNs()), triedNs, config.retainedNs());
     }
 
     @Override
@@ -133,7 +133,7 @@ public final class CheckpointAgent implements Agent {
             // Back-to-back checkpoints would leave retention no time.
             return isBacklogLong && !isMissed && !isTrimming;
         }
-        return isBacklogLong || last.isOverdue(synced) || isGrown(nowNs);
+        return isBacklogLong || last.isOverdue(synced) || isRetentionDue(nowNs);
     }
 
     /**
@@ -146,7 +146,7 @@ public final class CheckpointAgent implements Agent {
     private int writeCheckpoint(final long nowNs) {
         final int segment = journal.segment();
         try {
-            last = JournalCheckpoint.write(config.directory(), isSpaceWanted() ? 0 : config.freeFloorBytes());
+            last = JournalCheckpoint.write(config.directory(), isSpaceNeeded() ? 0 : config.freeFloorBytes());
             segmentLast = segment;
             writtenNs = nowNs;
             isMissed = false;
@@ -171,17 +171,17 @@ public final class CheckpointAgent implements Agent {
     }
 
     /** Returns whether enough was written, or enough time has passed, that retention may have history to remove. */
-    private boolean isGrown(final long nowNs) {
+    private boolean isRetentionDue(final long nowNs) {
         final int segments = journal.segment() - segmentLast;
         return segments > 0 && segments * config.segmentLength() >= config.retainedBytes() / GROWTH_SHARE
                 || nowNs - writtenNs >= config.retainedNs() / GROWTH_SHARE
-                || isSpaceWanted();
+                || isSpaceNeeded();
     }
 
     /**
      * Returns whether the disk is full and retention could help. A small checkpoint can let it remove many segments.
      */
-    private boolean isSpaceWanted() {
+    private boolean isSpaceNeeded() {
         return config.isTrimmed() && journal.isDiskFull();
     }
 
@@ -191,7 +191,7 @@ public final class CheckpointAgent implements Agent {
             final JournalRetention retention = new JournalRetention(config.directory());
             JournalRetention.Removed removed = retention.keepLast(config.retainedBytes(), TRIM_LENGTH);
             if (config.retainedNs() < JournalConfig.RETAINED_NS_ALL) {
-                final long sinceNs = time.at(wallNs(), clock.nanoTime()) - config.retainedNs();
+                final long sinceNs = retentionClock.at(wallNs(), clock.nanoTime()) - config.retainedNs();
                 removed = removed.and(retention.keepSince(sinceNs, TRIM_LENGTH));
             }
             if (removed.segments() > 0) {

@@ -10,39 +10,39 @@ import java.util.concurrent.TimeUnit;
  * <p>One thread. Times are passed in, in nanoseconds.
  */
 final class LastingTime {
-    private static final long DOUBT_MAX_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long STEP_DELAY_MAX_NS = TimeUnit.DAYS.toNanos(1);
     private static final long STEP_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final long doubtNs;
-    private long believedNs;
-    private long doubtedNs;
-    private boolean isDoubted;
+    private final long stepDelayNs;
+    private long trustedOffsetNs;
+    private long stepSeenNs;
+    private boolean isStepPending;
 
     /**
      * Creates the clock.
      *
      * @param wallNs an epoch time that is known not to be in the future
-     * @param steadyNs the monotonic clock's time
+     * @param monotonicNs the monotonic clock's time
      * @param retainedNs the retention period
      */
-    LastingTime(final long wallNs, final long steadyNs, final long retainedNs) {
-        believedNs = wallNs - steadyNs;
-        doubtNs = Math.min(retainedNs, DOUBT_MAX_NS);
+    LastingTime(final long wallNs, final long monotonicNs, final long retainedNs) {
+        trustedOffsetNs = wallNs - monotonicNs;
+        stepDelayNs = Math.min(retainedNs, STEP_DELAY_MAX_NS);
     }
 
     /** Returns the epoch time without any forward step that is not trusted yet. */
-    long at(final long wallNs, final long steadyNs) {
-        final long toldNs = wallNs - steadyNs;
-        if (toldNs - believedNs <= STEP_NS) {
-            isDoubted = false;
-            believedNs = toldNs;
-        } else if (!isDoubted) {
-            isDoubted = true;
-            doubtedNs = steadyNs;
-        } else if (steadyNs - doubtedNs >= doubtNs) {
-            isDoubted = false;
-            believedNs = toldNs;
+    long at(final long wallNs, final long monotonicNs) {
+        final long offsetNs = wallNs - monotonicNs;
+        if (offsetNs - trustedOffsetNs <= STEP_NS) {
+            isStepPending = false;
+            trustedOffsetNs = offsetNs;
+        } else if (!isStepPending) {
+            isStepPending = true;
+            stepSeenNs = monotonicNs;
+        } else if (monotonicNs - stepSeenNs >= stepDelayNs) {
+            isStepPending = false;
+            trustedOffsetNs = offsetNs;
         }
-        return believedNs + steadyNs;
+        return trustedOffsetNs + monotonicNs;
     }
 }

@@ -20,14 +20,14 @@ public final class SegmentAgent implements Agent {
     private static final long REST_US = 100;
 
     private final Journal journal;
-    private final JournalTally tally;
+    private final JournalTally counters;
     private final NanoClock clock;
-    private volatile long positionTended;
-    private volatile long syncedPositionTold;
+    private volatile long positionSeen;
+    private volatile long syncedPositionSeen;
 
-    public SegmentAgent(final Journal journal, final JournalTally tally, final NanoClock clock) {
+    public SegmentAgent(final Journal journal, final JournalTally counters, final NanoClock clock) {
         this.journal = journal;
-        this.tally = tally;
+        this.counters = counters;
         this.clock = clock;
     }
 
@@ -38,18 +38,18 @@ public final class SegmentAgent implements Agent {
 
     /** Returns whether the journal has advanced since the last duty cycle, or is short of space. Any thread. */
     public boolean hasWork() {
-        return journal.position() != positionTended
-                || journal.syncedPosition() != syncedPositionTold
+        return journal.position() != positionSeen
+                || journal.syncedPosition() != syncedPositionSeen
                 || journal.isSegmentUrgent()
                 || journal.isDiskFull();
     }
 
     @Override
     public int doWork() {
-        positionTended = journal.position();
-        syncedPositionTold = journal.syncedPosition();
+        positionSeen = journal.position();
+        syncedPositionSeen = journal.syncedPosition();
         final int work = journal.tend(clock.nanoTime());
-        tally.journal(
+        counters.journal(
                 journal.position(),
                 journal.syncedPosition(),
                 journal.segment(),

@@ -15,16 +15,16 @@ public interface Caller {
      * {@link Session#isRead()} is false or the filter does not accept it.
      *
      * @param limit the maximum number of fragments
-     * @param intake the requests that may be read now
+     * @param filter the requests that may be read now
      * @return the number of fragments read
      */
-    int poll(int limit, Intake intake);
+    int poll(int limit, Intake filter);
 
     /** Returns whether the request stream has closed. */
-    boolean isGone();
+    boolean isClosed();
 
     /** Directs the responses that are sent next to this connection. */
-    void turnTo();
+    void selectForResponses();
 
     /** Reports that the session has ended. The event loop does not use this connection again. */
     void onEnd(SessionEnd reason);

@@ -11,46 +11,46 @@ import org.agrona.collections.ArrayListUtil;
  * <p>Event loop only. Allocates only when a client connects.
  */
 final class Callers {
-    private final ArrayList<Caller> callers = new ArrayList<>();
-    private int awake;
+    private final ArrayList<Caller> connections = new ArrayList<>();
+    private int activeCount;
 
     /** Adds a connection as active. */
-    void add(final Caller caller) {
-        callers.add(caller);
-        wake(callers.size() - 1);
+    void add(final Caller connection) {
+        connections.add(connection);
+        markActive(connections.size() - 1);
     }
 
     /** Removes a connection. The indexes of others may change. */
     void remove(final int index) {
-        int place = index;
-        if (place < awake) {
-            sleep(place);
-            place = awake;
+        int slot = index;
+        if (slot < activeCount) {
+            markIdle(slot);
+            slot = activeCount;
         }
-        ArrayListUtil.fastUnorderedRemove(callers, place);
+        ArrayListUtil.fastUnorderedRemove(connections, slot);
     }
 
     /** Marks an idle connection active, by swapping it with the first idle one. */
-    void wake(final int index) {
-        Collections.swap(callers, index, awake);
-        awake++;
+    void markActive(final int index) {
+        Collections.swap(connections, index, activeCount);
+        activeCount++;
     }
 
     /** Marks an active connection idle, by swapping it with the last active one. */
-    void sleep(final int index) {
-        awake--;
-        Collections.swap(callers, index, awake);
+    void markIdle(final int index) {
+        activeCount--;
+        Collections.swap(connections, index, activeCount);
     }
 
     Caller get(final int index) {
-        return callers.get(index);
+        return connections.get(index);
     }
 
-    int awake() {
-        return awake;
+    int activeCount() {
+        return activeCount;
     }
 
     int size() {
-        return callers.size();
+        return connections.size();
     }
 }

@@ -5,91 +5,91 @@ import io.fencegate.storage.session.SessionEnd;
 
 /**
  * The event loop's duty cycle: polls a few requests of each session, sends the responses that are ready, and ends the
- * sessions that have closed or timed out. A cycle is {@link #beginTurn}, {@link #serve} and, when due,
- * {@link #tendSessions}.
+ * sessions that have closed or timed out. A cycle is {@link #startCycle}, {@link #serve} and, when due,
+ * {@link #checkSessions}.
  *
  * <p>Event loop only. After warm-up it allocates only when a client connects or leaves.
  */
 public final class DutyCycle {
     /** The most active connections that one cycle polls. */
-    public static final int AWAKE_PER_TURN = 64;
+    public static final int ACTIVE_POLLS_PER_CYCLE = 64;
 
-    /** The idle connections that one cycle polls, if there are at most {@link #ASLEEP_MANY}. */
-    public static final int ASLEEP_PER_TURN = 4;
+    /** The idle connections that one cycle polls, if there are at most {@link #IDLE_MANY}. */
+    public static final int IDLE_POLLS_PER_CYCLE = 4;
 
     /**
      * More idle connections than this do not stay in the CPU cache, so an empty poll costs as much as a step of a
      * write.
      */
-    public static final int ASLEEP_MANY = 64;
+    public static final int IDLE_MANY = 64;
 
-    /** The idle connections that one cycle polls, if there are more than {@link #ASLEEP_MANY}. */
-    public static final int ASLEEP_OF_MANY_PER_TURN = 1;
+    /** The idle connections that one cycle polls, if there are more than {@link #IDLE_MANY}. */
+    public static final int IDLE_POLLS_PER_CYCLE_IF_MANY = 1;
 
     /**
      * With many idle connections, and active ones that send nothing, only one in this many cycles polls an idle one.
      */
-    public static final int TURNS_PER_LOOK = 4;
+    public static final int CYCLES_PER_IDLE_POLL = 4;
 
     /**
      * With many idle connections, a cycle polls one more for this many requests, so that long cycles do not starve
      * them.
      */
-    public static final int REQUESTS_PER_LOOK = 8;
+    public static final int REQUESTS_PER_IDLE_POLL = 8;
 
     /** The idle connections that are polled before the event loop sleeps, which may take a millisecond. */
-    public static final int ASLEEP_PER_REST = 256;
+    public static final int IDLE_POLLS_BEFORE_SLEEP = 256;
 
     /** A connection becomes idle after this long without a request, unless it has pending responses. */
-    public static final long AWAKE_NS = 10_000_000L;
+    public static final long IDLE_AFTER_NS = 10_000_000L;
 
     /** The most fragments that one cycle reads from one connection. */
-    public static final int FRAGMENTS_PER_TURN = 16;
+    public static final int FRAGMENTS_PER_CYCLE = 16;
 
     /** The interval at which sessions are checked for disconnects and timeouts. */
-    public static final long TEND_INTERVAL_NS = 1_000_000L;
+    public static final long SESSION_CHECK_INTERVAL_NS = 1_000_000L;
 
     /** The most sessions that one cycle checks. */
-    public static final int TENDED_PER_TURN = 64;
+    public static final int SESSION_CHECKS_PER_CYCLE = 64;
 
-    private final Callers callers = new Callers();
+    private final Callers connections = new Callers();
 
-    private final Tally tally;
+    private final Tally counters;
 
-    private GatewayRules law;
-    private int awakeNext;
-    private int asleepNext;
-    private int looksOfMany;
-    private int turnsWithoutWork;
-    private int looksInVain;
-    private int looksAtAwakeInVain;
-    private int tendedNext;
+    private GatewayRules rules;
+    private int activeNext;
+    private int idleNext;
+    private int idlePollsIfMany;
+    private int cyclesWithoutWork;
+    private int emptyIdlePolls;
+    private int emptyActivePolls;
+    private int checkedNext;
     private long nowNs;
-    private long tendedNs;
+    private long checkedNs;
 
     /**
      * Creates a duty cycle without connections.
      *
-     * @param law the rules until {@link #law(GatewayRules, long)} replaces them
+     * @param rules the rules until {@link #setRules(GatewayRules, long)} replaces them
      * @param nowNs the time of a monotonic clock
      */
-    public DutyCycle(final GatewayRules law, final Tally tally, final long nowNs) {
-        this.law = law;
+    public DutyCycle(final GatewayRules rules, final Tally counters, final long nowNs) {
+        this.rules = rules;
 
-        this.tally = tally;
+        this.counters = counters;
         this.nowNs = nowNs;
-        tendedNs = nowNs - TEND_INTERVAL_NS;
+        checkedNs = nowNs - SESSION_CHECK_INTERVAL_NS;
     }
 
     /** Returns the handler of the current rules, to which connections pass their requests. */
     public RequestHandler requests() {
-        return law.requests();
+        return rules.requests();
     }
 
     /** Replaces the rules. {@code epochNs} is the wall-clock time. */
-    public void law(final GatewayRules next, final long epochNs) {
-        law = next;
-        law.onTurn(nowNs, epochNs);
+    public void setRules(final GatewayRules next, final long epochNs) {
+        rules = next;
+        rules.onTurn(nowNs, epochNs);
     }
 
     /**
@@ -98,28 +98,28 @@ public final class DutyCycle {
      * @param timeNs the monotonic clock's time
      * @param epochNs the wall-clock time, for the records' timestamps
      */
-    public void beginTurn(final long timeNs, final long epochNs) {
+    public void startCycle(final long timeNs, final long epochNs) {
         nowNs = timeNs;
-        law.onTurn(timeNs, epochNs);
+        rules.onTurn(timeNs, epochNs);
     }
 
     /** Adds a connection that has a new session. */
-    public void admit(final Caller caller) {
-        callers.add(caller);
-        tally.sessions(callers.size());
+    public void admit(final Caller connection) {
+        connections.add(connection);
+        counters.sessions(connections.size());
     }
 
     /** Handles requests and sends responses. Returns the number of fragments read and responses sent. */
     public int serve() {
         // Respond first, so that those clients can proceed while the idle connections are polled.
-        int work = pollAwake() + releaseAnswers();
-        final int heard = pollAsleep();
-        if (heard > 0) {
-            work += heard + releaseAnswers();
+        int work = pollActive() + releaseResponses();
+        final int fragments = pollIdle();
+        if (fragments > 0) {
+            work += fragments + releaseResponses();
         }
         if (work > 0) {
-            looksInVain = 0;
-            looksAtAwakeInVain = 0;
+            emptyIdlePolls = 0;
+            emptyActivePolls = 0;
         }
         return work;
     }
@@ -131,57 +131,57 @@ public final class DutyCycle {
      * @return the number of fragments read and responses sent; 0 if there is not exactly one active session
      */
     public int awaitLoneClient(final int attempts) {
-        if (callers.awake() != 1 || callers.get(0).session().answers().size() > 0) {
+        if (connections.activeCount() != 1 || connections.get(0).session().answers().size() > 0) {
             return 0;
         }
-        final Caller caller = callers.get(0);
+        final Caller connection = connections.get(0);
         for (int i = 0; i < attempts; i++) {
-            final int fragments = poll(caller);
+            final int fragments = poll(connection);
             if (fragments > 0) {
-                looksInVain = 0;
-                looksAtAwakeInVain = 0;
-                return fragments + releaseAnswers();
+                emptyIdlePolls = 0;
+                emptyActivePolls = 0;
+                return fragments + releaseResponses();
             }
         }
         return 0;
     }
 
     /** Polls active connections in round-robin order, and marks the silent ones idle. */
-    int pollAwake() {
+    int pollActive() {
         int work = 0;
-        final int looks = Math.min(callers.awake(), AWAKE_PER_TURN);
-        for (int left = looks; left > 0; left--) {
-            awakeNext = awakeNext < callers.awake() ? awakeNext : 0;
-            final Caller caller = callers.get(awakeNext);
-            final int fragments = poll(caller);
+        final int polls = Math.min(connections.activeCount(), ACTIVE_POLLS_PER_CYCLE);
+        for (int left = polls; left > 0; left--) {
+            activeNext = activeNext < connections.activeCount() ? activeNext : 0;
+            final Caller connection = connections.get(activeNext);
+            final int fragments = poll(connection);
             work += fragments;
-            if (fragments == 0 && isAtRest(caller.session())) {
-                callers.sleep(awakeNext);
+            if (fragments == 0 && isIdle(connection.session())) {
+                connections.markIdle(activeNext);
             } else {
-                awakeNext++;
+                activeNext++;
             }
         }
-        looksAtAwakeInVain += looks;
-        turnsWithoutWork = work > 0 || looks == 0 ? 0 : turnsWithoutWork + 1;
-        looksOfMany = turnsWithoutWork % TURNS_PER_LOOK == 0 ? ASLEEP_OF_MANY_PER_TURN + work / REQUESTS_PER_LOOK : 0;
+        emptyActivePolls += polls;
+        cyclesWithoutWork = work > 0 || polls == 0 ? 0 : cyclesWithoutWork + 1;
+        idlePollsIfMany = cyclesWithoutWork % CYCLES_PER_IDLE_POLL == 0 ? IDLE_POLLS_PER_CYCLE_IF_MANY + work / REQUESTS_PER_IDLE_POLL : 0;
         return work;
     }
 
     /** Polls a few idle connections, and marks those that have a request active. */
-    int pollAsleep() {
+    int pollIdle() {
         int work = 0;
-        final int asleep = callers.size() - callers.awake();
-        final int looks = Math.min(asleep, asleep > ASLEEP_MANY ? looksOfMany : ASLEEP_PER_TURN);
-        for (int left = looks; left > 0; left--) {
-            asleepNext = asleepNext >= callers.awake() && asleepNext < callers.size() ? asleepNext : callers.awake();
-            final int fragments = poll(callers.get(asleepNext));
+        final int idleCount = connections.size() - connections.activeCount();
+        final int polls = Math.min(idleCount, idleCount > IDLE_MANY ? idlePollsIfMany : IDLE_POLLS_PER_CYCLE);
+        for (int left = polls; left > 0; left--) {
+            idleNext = idleNext >= connections.activeCount() && idleNext < connections.size() ? idleNext : connections.activeCount();
+            final int fragments = poll(connections.get(idleNext));
             if (fragments > 0) {
                 work += fragments;
-                callers.wake(asleepNext);
+                connections.markActive(idleNext);
             }
-            asleepNext++;
+            idleNext++;
         }
-        looksInVain += looks;
+        emptyIdlePolls += polls;
         return work;
     }
 
@@ -190,29 +190,29 @@ public final class DutyCycle {
      * connections and many idle ones; otherwise one request among a thousand idle connections would wait for hundreds
      * of sleeps. Returning true resets the count, so the caller is expected to sleep.
      */
-    public boolean mayRest() {
-        final boolean mayRest = looksAtAwakeInVain >= callers.awake()
-                && looksInVain >= Math.min(callers.size() - callers.awake(), ASLEEP_PER_REST);
-        if (mayRest) {
-            looksInVain = 0;
-            looksAtAwakeInVain = 0;
+    public boolean maySleep() {
+        final boolean maySleep = emptyActivePolls >= connections.activeCount()
+                && emptyIdlePolls >= Math.min(connections.size() - connections.activeCount(), IDLE_POLLS_BEFORE_SLEEP);
+        if (maySleep) {
+            emptyIdlePolls = 0;
+            emptyActivePolls = 0;
         }
-        return mayRest;
+        return maySleep;
     }
 
-    private int poll(final Caller caller) {
-        final Session session = caller.session();
-        final int recordsMax = law.recordsMax();
+    private int poll(final Caller connection) {
+        final Session session = connection.session();
+        final int recordsMax = rules.recordsMax();
         final boolean isAllRead = session.isRead() && recordsMax > 0;
         final int pending = session.answers().size();
         int fragments = 0;
         if (isAllRead) {
-            fragments = caller.poll(Math.min(FRAGMENTS_PER_TURN, recordsMax), Intake.ALL);
+            fragments = connection.poll(Math.min(FRAGMENTS_PER_CYCLE, recordsMax), Intake.ALL);
         } else if (session.isRead()) {
-            fragments = caller.poll(1, law.hasRoomForFence() ? Intake.NO_WRITE : Intake.NO_RECORD);
+            fragments = connection.poll(1, rules.hasRoomForFence() ? Intake.NO_WRITE : Intake.NO_RECORD);
         }
         if (session.answers().size() > pending) {
-            law.onRequests(session, session.answers().size() - pending);
+            rules.onRequests(session, session.answers().size() - pending);
         }
         // A session that is held back by the gateway must not time out as silent.
         if (fragments > 0 || !isAllRead) {
@@ -221,21 +221,21 @@ public final class DutyCycle {
         return fragments;
     }
 
-    private boolean isAtRest(final Session session) {
-        return session.answers().size() == 0 && session.silentNs(nowNs) > AWAKE_NS;
+    private boolean isIdle(final Session session) {
+        return session.answers().size() == 0 && session.silentNs(nowNs) > IDLE_AFTER_NS;
     }
 
     /** Sends the responses that are ready, and returns their number. */
-    public int releaseAnswers() {
+    public int releaseResponses() {
         int work = 0;
-        final long durablePosition = law.durablePosition();
-        final long fenceOffsetSynced = law.fenceOffsetSynced();
+        final long durablePosition = rules.durablePosition();
+        final long fenceOffsetSynced = rules.fenceOffsetSynced();
         // A connection with pending responses is always active.
-        for (int i = 0; i < callers.awake(); i++) {
-            final Caller caller = callers.get(i);
-            final Session session = caller.session();
+        for (int i = 0; i < connections.activeCount(); i++) {
+            final Caller connection = connections.get(i);
+            final Session session = connection.session();
             if (session.answers().size() > 0) {
-                caller.turnTo();
+                connection.selectForResponses();
                 work += release(session, durablePosition, fenceOffsetSynced);
             }
         }
@@ -243,33 +243,33 @@ public final class DutyCycle {
     }
 
     /** Returns whether every request that was read has had its response sent. */
-    public boolean isAnswered() {
-        for (int i = 0; i < callers.size(); i++) {
-            if (callers.get(i).session().answers().size() > 0) {
+    public boolean isDrained() {
+        for (int i = 0; i < connections.size(); i++) {
+            if (connections.get(i).session().answers().size() > 0) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns whether {@link #tendSessions} is due. */
-    public boolean isTendingDue() {
-        return nowNs - tendedNs >= TEND_INTERVAL_NS;
+    /** Returns whether {@link #checkSessions} is due. */
+    public boolean isSessionCheckDue() {
+        return nowNs - checkedNs >= SESSION_CHECK_INTERVAL_NS;
     }
 
     /**
      * Checks some sessions in round-robin order, and ends those that have closed or timed out. Returns their number.
      */
-    public int tendSessions() {
-        tendedNs = nowNs;
+    public int checkSessions() {
+        checkedNs = nowNs;
         int ended = 0;
-        for (int left = Math.min(callers.size(), TENDED_PER_TURN); left > 0; left--) {
-            tendedNext = tendedNext > 0 && tendedNext <= callers.size() ? tendedNext - 1 : callers.size() - 1;
-            final Caller caller = callers.get(tendedNext);
+        for (int left = Math.min(connections.size(), SESSION_CHECKS_PER_CYCLE); left > 0; left--) {
+            checkedNext = checkedNext > 0 && checkedNext <= connections.size() ? checkedNext - 1 : connections.size() - 1;
+            final Caller connection = connections.get(checkedNext);
             final SessionEnd due =
-                    caller.isGone() ? SessionEnd.CLIENT_GONE : caller.session().endDue(nowNs);
+                    connection.isClosed() ? SessionEnd.CLIENT_GONE : connection.session().endDue(nowNs);
             if (due != null) {
-                end(tendedNext, due);
+                end(checkedNext, due);
                 ended++;
             }
         }
@@ -283,30 +283,30 @@ public final class DutyCycle {
 
     /** Ends every session, without sending its pending responses. */
     public void endSessions(final SessionEnd reason) {
-        while (callers.size() > 0) {
-            end(callers.size() - 1, reason);
+        while (connections.size() > 0) {
+            end(connections.size() - 1, reason);
         }
     }
 
     private int release(final Session session, final long durablePosition, final long fenceOffsetSynced) {
-        final int sent = session.answers().release(session, durablePosition, fenceOffsetSynced, law.outlet());
+        final int sent = session.answers().release(session, durablePosition, fenceOffsetSynced, rules.outlet());
         if (sent > 0) {
             session.unblocked();
         }
         if (session.answers().isBlocked() && session.blocked(nowNs)) {
-            tally.countBackPressure();
+            counters.countBackPressure();
         }
         return sent;
     }
 
     private void end(final int index, final SessionEnd reason) {
-        final Caller caller = callers.get(index);
-        callers.remove(index);
-        law.onEnd(caller.session(), reason);
-        tally.sessions(callers.size());
+        final Caller connection = connections.get(index);
+        connections.remove(index);
+        rules.onEnd(connection.session(), reason);
+        counters.sessions(connections.size());
         if (reason == SessionEnd.ANSWERS_BLOCKED) {
-            tally.countBlocked();
+            counters.countBlocked();
         }
-        caller.onEnd(reason);
+        connection.onEnd(reason);
     }
 }

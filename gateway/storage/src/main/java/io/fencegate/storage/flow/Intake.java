@@ -18,7 +18,7 @@ public enum Intake {
     NO_RECORD;
 
     /** Returns false if a request of this template, and so all later ones of its session, must stay unread. */
-    public boolean takes(final int templateId) {
+    public boolean accepts(final int templateId) {
         return this == ALL
                 || templateId != WireTemplates.WRITE && (this == NO_WRITE || templateId != WireTemplates.OPEN);
     }

@@ -24,14 +24,14 @@ final class OpenFlow {
     private final FenceProof proof;
     private final Refusals refusals;
 
-    OpenFlow(final LawParts parts, final Sessions sessions, final FenceProof proof, final Refusals refusals) {
+    OpenFlow(final LawParts context, final Sessions sessions, final FenceProof proof, final Refusals refusals) {
         this.proof = proof;
         this.refusals = refusals;
-        fences = parts.fences();
-        sealer = parts.sealer();
-        recorder = parts.recorder();
-        issuer = new IssuerBinding(parts.scope().issuer(), fences);
-        reclaimer = new Reclaimer(parts, sessions);
+        fences = context.fences();
+        sealer = context.sealer();
+        recorder = context.recorder();
+        issuer = new IssuerBinding(context.scope().issuer(), fences);
+        reclaimer = new Reclaimer(context, sessions);
     }
 
     boolean isWellFormed(final long token) {
@@ -72,7 +72,7 @@ final class OpenFlow {
     }
 
     /** Raises the fence if the token is higher. The response waits until that fence is durable. */
-    void accept(final Session session, final Answer answer, final long correlationId, final OpenRequest open) {
+    void accept(final Session session, final Answer response, final long correlationId, final OpenRequest open) {
         int handle = fences.find(open);
         final long fenceOffset;
         if (handle == FenceTable.NO_HANDLE || open.token() > fences.token(handle)) {
@@ -85,21 +85,21 @@ final class OpenFlow {
             fenceOffset = recorder.requestFenceSync();
         }
         fences.suspend(handle, session.number());
-        answer.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);
-        answer.bind(fences);
+        response.open(correlationId, handle, open.token(), open.clientId(), fenceOffset);
+        response.bind(fences);
     }
 
     /** Completes and journals a refusal. */
-    void refuse(final Session session, final Answer answer, final OpenRequest open) {
-        final Verdict verdict = answer.verdict();
+    void refuse(final Session session, final Answer response, final OpenRequest open) {
+        final Verdict verdict = response.verdict();
         if (!verdict.isAudited()) {
             return;
         }
         final int handle = fences.find(open);
         if (verdict == Verdict.WRONG_ISSUER) {
-            answer.fencedBy(issuer.tokenHighest(), 0, 0);
+            response.fencedBy(issuer.tokenHighest(), 0, 0);
         } else if (verdict != Verdict.BAD_SEAL) {
-            proof.tell(handle, open, answer);
+            proof.addTo(handle, open, response);
         }
         refusals.onOpen(verdict, session, open, handle);
     }

@@ -21,24 +21,24 @@ final class Reclaimer {
     private final RecordRef last = new RecordRef();
     private final FenceTable fences;
     private final Sessions sessions;
-    private final LawParts parts;
+    private final LawParts context;
     private LowestTokens candidates;
     private boolean hasAllCandidates;
     private long sessionsEnded;
 
-    Reclaimer(final LawParts parts, final Sessions sessions) {
-        this.parts = parts;
+    Reclaimer(final LawParts context, final Sessions sessions) {
+        this.context = context;
         this.sessions = sessions;
-        fences = parts.fences();
+        fences = context.fences();
     }
 
     /** Reclaims and journals one fence. Returns false if none is idle, or there is no room for the record. */
     boolean reclaimOne() {
-        final int handle = parts.recorder().hasRoomForFence() ? nextIdle() : FenceTable.NO_HANDLE;
+        final int handle = context.recorder().hasRoomForFence() ? nextIdle() : FenceTable.NO_HANDLE;
         if (handle == FenceTable.NO_HANDLE) {
             return false;
         }
-        parts.recorder().reclaim(handle, fences.token(handle));
+        context.recorder().reclaim(handle, fences.token(handle));
         fences.reclaim(handle);
         return true;
     }
@@ -100,7 +100,7 @@ final class Reclaimer {
     private boolean isIdle(final int handle) {
         return !fences.hasRecord(handle)
                 && !fences.isVacant(handle)
-                && !sessions.isThere(fences.user(handle))
+                && !sessions.isEstablished(fences.user(handle))
                 && !sessions.isPinned(fences.token(handle));
     }
 
@@ -112,6 +112,6 @@ final class Reclaimer {
     /** A deletion must have no visible effect until it is durable. */
     private boolean isDurable(final int handle) {
         fences.lastRecord(handle, last);
-        return !parts.isDurableOnceSynced() || last.position() <= parts.synced().syncedPosition();
+        return !context.isDurableOnceSynced() || last.position() <= context.synced().syncedPosition();
     }
 }

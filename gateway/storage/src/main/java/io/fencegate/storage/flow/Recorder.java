@@ -10,7 +10,7 @@ import io.fencegate.storage.session.SessionIdentity;
  */
 public interface Recorder {
     /** Called at the start of each duty cycle, with the timestamp for its records in nanoseconds since the epoch. */
-    void onTurn(long epochNs);
+    void onDutyCycle(long epochNs);
 
     /** Returns the generation of the appended records, from 1. */
     long generation();

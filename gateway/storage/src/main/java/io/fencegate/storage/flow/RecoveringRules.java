@@ -15,20 +15,20 @@ import org.agrona.DirectBuffer;
  * session is established, and every other request is malformed. Event loop only.
  */
 public final class RecoveringRules implements GatewayRules, RequestHandler {
-    private final Outlet answers;
-    private final Tally tally;
-    private long turnNs;
+    private final Outlet sink;
+    private final Tally counters;
+    private long cycleStartNs;
 
-    public RecoveringRules(final Outlet answers, final Tally tally) {
-        this.answers = answers;
-        this.tally = tally;
+    public RecoveringRules(final Outlet sink, final Tally counters) {
+        this.sink = sink;
+        this.counters = counters;
     }
 
     @Override
     public void onHello(
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
         refuse(session, Verdict.RECOVERING, correlationId, WireTemplates.HELLO);
-        session.awaitHelloAgain(turnNs);
+        session.awaitHelloAgain(cycleStartNs);
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class RecoveringRules implements GatewayRules, RequestHandler {
 
     @Override
     public void onTurn(final long nowNs, final long epochNs) {
-        turnNs = nowNs;
+        cycleStartNs = nowNs;
     }
 
     @Override
@@ -98,7 +98,7 @@ public final class RecoveringRules implements GatewayRules, RequestHandler {
 
     @Override
     public Outlet outlet() {
-        return answers;
+        return sink;
     }
 
     @Override
@@ -117,9 +117,9 @@ public final class RecoveringRules implements GatewayRules, RequestHandler {
     }
 
     private void refuse(final Session session, final Verdict verdict, final long correlationId, final int templateId) {
-        final Answer answer = session.answers().reserve();
-        answer.requestRefused(verdict, correlationId, templateId);
+        final Answer response = session.answers().reserve();
+        response.requestRefused(verdict, correlationId, templateId);
         session.answers().add();
-        tally.count(verdict);
+        counters.count(verdict);
     }
 }

@@ -17,18 +17,18 @@ final class Refusals {
     private final FenceTable fences;
     private final Recorder recorder;
     private final RefusalLimit limit;
-    private final Tally tally;
+    private final Tally counters;
     private final RefusedRequest refusal = new RefusedRequest();
     private long nowNs;
 
-    Refusals(final FenceTable fences, final Recorder recorder, final RefusalLimit limit, final Tally tally) {
-        this.tally = tally;
+    Refusals(final FenceTable fences, final Recorder recorder, final RefusalLimit limit, final Tally counters) {
+        this.counters = counters;
         this.fences = fences;
         this.recorder = recorder;
         this.limit = limit;
     }
 
-    void onTurn(final long nowNs) {
+    void onDutyCycle(final long nowNs) {
         this.nowNs = nowNs;
     }
 
@@ -53,11 +53,11 @@ final class Refusals {
     }
 
     /** Journals an open that was overtaken by another while its fence was being synced. */
-    void onOvertakenOpen(final Session session, final Answer answer, final int handle) {
-        if (!mayJournal(answer.verdict(), handle, 0)) {
+    void onOvertakenOpen(final Session session, final Answer response, final int handle) {
+        if (!mayJournal(response.verdict(), handle, 0)) {
             return;
         }
-        refusal.request(answer.verdict(), answer.token(), 0, session.clientId())
+        refusal.request(response.verdict(), response.token(), 0, session.clientId())
                 .resource(handle, fences.tokenLeast(handle));
         append(session, handle);
     }
@@ -86,6 +86,6 @@ final class Refusals {
 
     private void append(final Session session, final int handle) {
         recorder.appendRefused(refusal.identity(session.identity()).omitted(limit.takeOmitted(handle)));
-        tally.onRefusalJournaled(refusal, fences);
+        counters.onRefusalJournaled(refusal, fences);
     }
 }

@@ -36,41 +36,41 @@ final class RequestProcessor implements RequestHandler {
     private final OpenFlow opens;
     private final Recorder recorder;
     private final Refusals refusals;
-    private final Tally tally;
+    private final Tally counters;
 
     RequestProcessor(
             final Sessions sessions,
-            final LawParts parts,
+            final LawParts context,
             final FenceProof proof,
             final Refusals refusals,
-            final Tally tally) {
+            final Tally counters) {
         this.sessions = sessions;
 
         this.refusals = refusals;
-        this.tally = tally;
-        fences = parts.fences();
-        partition = parts.scope().partition();
-        opens = new OpenFlow(parts, sessions, proof, refusals);
-        recorder = parts.recorder();
+        this.counters = counters;
+        fences = context.fences();
+        partition = context.scope().partition();
+        opens = new OpenFlow(context, sessions, proof, refusals);
+        recorder = context.recorder();
         numbers = new SessionNumbers(recorder.generation());
     }
 
     @Override
     public void onHello(
             final Session session, final long correlationId, final long clientId, final int protocolVersion) {
-        final Answer answer = session.answers().reserve();
+        final Answer response = session.answers().reserve();
         final int version = SchemaHistory.WIRE.negotiate(protocolVersion);
         if (session.state() != SessionState.HELLO_AWAITED || !SchemaHistory.WIRE.reads(version)) {
-            refuseRequest(session, answer, Verdict.MALFORMED, correlationId, WireTemplates.HELLO);
+            refuseRequest(session, response, Verdict.MALFORMED, correlationId, WireTemplates.HELLO);
         } else if (session.answers().isFull()) {
-            refuseRequest(session, answer, Verdict.OVERLOADED, correlationId, WireTemplates.HELLO);
+            refuseRequest(session, response, Verdict.OVERLOADED, correlationId, WireTemplates.HELLO);
         } else if (!sessions.hasRoom()) {
-            refuseRequest(session, answer, Verdict.SESSION_LIMIT, correlationId, WireTemplates.HELLO);
+            refuseRequest(session, response, Verdict.SESSION_LIMIT, correlationId, WireTemplates.HELLO);
             session.leave(SessionEnd.SESSION_LIMIT);
         } else {
-            sessions.welcome(session, numbers.next(), clientId);
+            sessions.establish(session, numbers.next(), clientId);
             session.protocolVersion(version);
-            answer.welcome(correlationId);
+            response.welcome(correlationId);
             session.answers().add();
         }
     }
@@ -102,19 +102,19 @@ final class RequestProcessor implements RequestHandler {
         if (refusesBeforeHello(session, WireTemplates.OPEN)) {
             return;
         }
-        final ResponseQueue answers = session.answers();
-        final Answer answer = answers.reserve();
+        final ResponseQueue responses = session.answers();
+        final Answer response = responses.reserve();
         final Verdict refusal = opens.isWellFormed(open.token()) ? refusalOfName(session, open) : Verdict.MALFORMED;
         final Verdict verdict = refusal == null ? opens.decide(open) : refusal;
         if (verdict == Verdict.OPENED) {
-            opens.accept(session, answer, correlationId, open);
+            opens.accept(session, response, correlationId, open);
         } else {
-            answer.openRefused(verdict, correlationId, open.token());
-            tally.count(verdict);
-            opens.refuse(session, answer, open);
+            response.openRefused(verdict, correlationId, open.token());
+            counters.count(verdict);
+            opens.refuse(session, response, open);
         }
         session.pendingWrite().clear();
-        answers.add();
+        responses.add();
     }
 
     @Override
@@ -122,18 +122,18 @@ final class RequestProcessor implements RequestHandler {
         if (refusesBeforeHello(session, WireTemplates.WRITE)) {
             return;
         }
-        final ResponseQueue answers = session.answers();
-        final Answer answer = answers.reserve();
+        final ResponseQueue responses = session.answers();
+        final Answer response = responses.reserve();
         final Verdict verdict = decideWrite(session, write);
         if (verdict == Verdict.ACCEPTED) {
-            accept(answer, write);
+            accept(response, write);
         } else if (verdict == Verdict.DUPLICATE) {
-            acceptAgain(answer, write);
+            acceptDuplicate(response, write);
         } else {
-            refuseWrite(session, answer, verdict, write);
+            refuseWrite(session, response, verdict, write);
         }
-        answers.add();
-        tally.count(verdict);
+        responses.add();
+        counters.count(verdict);
     }
 
     @Override
@@ -157,7 +157,7 @@ final class RequestProcessor implements RequestHandler {
         }
         final Verdict refusal = refusalOfName(session, read);
         final int handle = refusal == null ? fences.find(read) : FenceTable.NO_HANDLE;
-        answerRead(session, correlationId, WireTemplates.READ, refusal, handle);
+        respondToRead(session, correlationId, WireTemplates.READ, refusal, handle);
     }
 
     @Override
@@ -172,28 +172,28 @@ final class RequestProcessor implements RequestHandler {
             // UNKNOWN_RESOURCE would claim that the resource has no record.
             refusal = Verdict.NOT_OPEN;
         } else {
-            refusal = mayKnow(session, handle) ? null : Verdict.NOT_ALLOWED;
+            refusal = mayAccess(session, handle) ? null : Verdict.NOT_ALLOWED;
         }
-        answerRead(session, correlationId, WireTemplates.READ_BY_HANDLE, refusal, handle);
+        respondToRead(session, correlationId, WireTemplates.READ_BY_HANDLE, refusal, handle);
     }
 
-    private void answerRead(
+    private void respondToRead(
             final Session session,
             final long correlationId,
             final int templateId,
             final Verdict refusal,
             final int handle) {
-        final Answer answer = session.answers().reserve();
+        final Answer response = session.answers().reserve();
         if (refusal != null) {
-            refuseRequest(session, answer, refusal, correlationId, templateId);
+            refuseRequest(session, response, refusal, correlationId, templateId);
         } else if (!isKnown(handle)) {
-            refuseRequest(session, answer, Verdict.UNKNOWN_RESOURCE, correlationId, templateId);
+            refuseRequest(session, response, Verdict.UNKNOWN_RESOURCE, correlationId, templateId);
         } else if (fences.lastToken(handle) == 0) {
-            refuseRequest(session, answer, Verdict.NO_RECORD, correlationId, templateId);
+            refuseRequest(session, response, Verdict.NO_RECORD, correlationId, templateId);
         } else {
-            answer.lastRecord(correlationId, templateId, fences, handle);
-            if (answer.verdict() == Verdict.NO_RECORD) {
-                tally.count(Verdict.NO_RECORD);
+            response.lastRecord(correlationId, templateId, fences, handle);
+            if (response.verdict() == Verdict.NO_RECORD) {
+                counters.count(Verdict.NO_RECORD);
             }
             session.answers().add();
         }
@@ -251,7 +251,7 @@ final class RequestProcessor implements RequestHandler {
         }
         final boolean hasRoom = recorder.hasRoom(write.payloadLength());
         Verdict verdict = fences.checkWrite(session.number(), write, hasRoom);
-        if (verdict == Verdict.NOT_OWNER && !sessions.isThere(fences.owner(write.handle()))) {
+        if (verdict == Verdict.NOT_OWNER && !sessions.isEstablished(fences.owner(write.handle()))) {
             // A session may end while it owns a million resources, so each is disowned only on demand.
             fences.disown(write.handle(), fences.owner(write.handle()));
             verdict = fences.checkWrite(session.number(), write, hasRoom);
@@ -263,7 +263,7 @@ final class RequestProcessor implements RequestHandler {
             // It may be meant for the handle's earlier resource. The client opens by name, and gets the exact verdict.
             return Verdict.UNKNOWN_RESOURCE;
         }
-        return mayKnow(session, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
+        return mayAccess(session, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
     }
 
     /** Whether a handle may name another resource than the session believes. */
@@ -272,7 +272,7 @@ final class RequestProcessor implements RequestHandler {
     }
 
     /** A refusal must not reveal a resource's state or holder to a session that may not open it. */
-    private boolean mayKnow(final Session session, final int handle) {
+    private boolean mayAccess(final Session session, final int handle) {
         return session.mayUseAll() || !isKnown(handle) || session.mayUse(name, 0, fences.copyName(handle, name, 0));
     }
 
@@ -281,37 +281,37 @@ final class RequestProcessor implements RequestHandler {
         return handle >= 0 && handle < fences.size();
     }
 
-    private void accept(final Answer answer, final WriteRequest write) {
+    private void accept(final Answer response, final WriteRequest write) {
         final long position = recorder.appendAccepted(write);
-        tally.accepted(write.payloadLength());
+        counters.accepted(write.payloadLength());
         record.set(
                 recorder.generation(),
                 position,
                 write.isDeletion() ? RecordRef.DELETION_LOCATOR : recorder.lastLocator());
         fences.accepted(write.handle(), write.token(), write.sequence(), write.payloadCrc(), record);
-        answer.writeAccepted(Verdict.ACCEPTED, write.handle(), write.token(), write.sequence(), position);
-        answer.record().set(record.generation(), position, record.locator());
+        response.writeAccepted(Verdict.ACCEPTED, write.handle(), write.token(), write.sequence(), position);
+        response.record().set(record.generation(), position, record.locator());
     }
 
-    private void acceptAgain(final Answer answer, final WriteRequest write) {
+    private void acceptDuplicate(final Answer response, final WriteRequest write) {
         fences.lastRecord(write.handle(), record);
-        answer.writeAccepted(Verdict.DUPLICATE, write.handle(), write.token(), write.sequence(), record.position());
+        response.writeAccepted(Verdict.DUPLICATE, write.handle(), write.token(), write.sequence(), record.position());
         if (write.sequence() == fences.sequenceLast(write.handle())) {
-            answer.record().set(record.generation(), record.position(), record.locator());
+            response.record().set(record.generation(), record.position(), record.locator());
         }
     }
 
     private void refuseWrite(
-            final Session session, final Answer answer, final Verdict verdict, final WriteRequest write) {
-        answer.writeRefused(verdict, write.handle(), write.token(), write.sequence());
+            final Session session, final Answer response, final Verdict verdict, final WriteRequest write) {
+        response.writeRefused(verdict, write.handle(), write.token(), write.sequence());
         if (verdict == Verdict.STALE_TOKEN || verdict == Verdict.NOT_OPEN) {
             final long fence = fences.tokenLeast(write.handle());
             if (fence != write.token()) {
                 final boolean isFloor = fence != fences.token(write.handle());
-                answer.writeExpected(fence, isFloor ? 0 : fences.clientId(write.handle()), 0);
+                response.writeExpected(fence, isFloor ? 0 : fences.clientId(write.handle()), 0);
             }
         } else if (verdict == Verdict.SEQUENCE_GAP) {
-            answer.writeExpected(0, 0, fences.sequenceLast(write.handle()) + 1);
+            response.writeExpected(0, 0, fences.sequenceLast(write.handle()) + 1);
         }
         if (verdict.isAudited()) {
             refusals.onWrite(verdict, session, write);
@@ -320,12 +320,12 @@ final class RequestProcessor implements RequestHandler {
 
     private void refuseRequest(
             final Session session,
-            final Answer answer,
+            final Answer response,
             final Verdict verdict,
             final long correlationId,
             final int templateId) {
-        answer.requestRefused(verdict, correlationId, templateId);
+        response.requestRefused(verdict, correlationId, templateId);
         session.answers().add();
-        tally.count(verdict);
+        counters.count(verdict);
     }
 }

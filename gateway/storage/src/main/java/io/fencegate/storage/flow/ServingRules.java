@@ -20,39 +20,39 @@ public final class ServingRules implements GatewayRules, Outlet {
     private final boolean isDurableOnceSynced;
     private final Refusals refusals;
     private final Sessions sessions;
-    private final RequestProcessor flow;
+    private final RequestProcessor processor;
     private final OpenGate opens;
-    private final Outlet answers;
-    private final Tally tally;
+    private final Outlet sink;
+    private final Tally counters;
 
     /**
      * Creates the rules.
      *
-     * @param answers encodes the responses that are ready; it turns a read into a refusal if its record is unreadable
+     * @param sink encodes the responses that are ready; it turns a read into a refusal if its record is unreadable
      */
-    public ServingRules(final LawParts parts, final SessionLimits limits, final Outlet answers, final Tally tally) {
-        this.answers = answers;
-        this.tally = tally;
+    public ServingRules(final LawParts context, final SessionLimits limits, final Outlet sink, final Tally counters) {
+        this.sink = sink;
+        this.counters = counters;
         sessions = new Sessions(limits.sessionsMax());
-        fences = parts.fences();
-        recorder = parts.recorder();
-        synced = parts.synced();
-        isDurableOnceSynced = parts.isDurableOnceSynced();
-        refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), tally);
-        final FenceProof proof = new FenceProof(fences, parts.sealer());
-        flow = new RequestProcessor(sessions, parts, proof, refusals, tally);
+        fences = context.fences();
+        recorder = context.recorder();
+        synced = context.synced();
+        isDurableOnceSynced = context.isDurableOnceSynced();
+        refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), counters);
+        final FenceProof proof = new FenceProof(fences, context.sealer());
+        processor = new RequestProcessor(sessions, context, proof, refusals, counters);
         opens = new OpenGate(fences, proof, this::sendAndCount, this::onOpenDecided);
     }
 
     @Override
     public void onTurn(final long nowNs, final long epochNs) {
-        refusals.onTurn(nowNs);
-        recorder.onTurn(epochNs);
+        refusals.onDutyCycle(nowNs);
+        recorder.onDutyCycle(epochNs);
     }
 
     @Override
     public RequestHandler requests() {
-        return flow;
+        return processor;
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class ServingRules implements GatewayRules, Outlet {
         if (!isDurableOnceSynced) {
             return position;
         }
-        synced.want(position);
+        synced.requestSync(position);
         return synced.syncedPosition();
     }
 
@@ -92,26 +92,26 @@ public final class ServingRules implements GatewayRules, Outlet {
     }
 
     @Override
-    public Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
-        return answer.kind() == AnswerKind.WRITE_ACCEPTED
-                ? answers.onAnswer(session, answer, durablePosition)
-                : opens.onAnswer(session, answer, durablePosition);
+    public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
+        return response.kind() == AnswerKind.WRITE_ACCEPTED
+                ? sink.onAnswer(session, response, durablePosition)
+                : opens.onAnswer(session, response, durablePosition);
     }
 
-    private Outlet.Result sendAndCount(final Session session, final Answer answer, final long durablePosition) {
-        final boolean isRead = answer.kind() == AnswerKind.LAST_RECORD;
-        final Outlet.Result result = answers.onAnswer(session, answer, durablePosition);
+    private Outlet.Result sendAndCount(final Session session, final Answer response, final long durablePosition) {
+        final boolean isRead = response.kind() == AnswerKind.LAST_RECORD;
+        final Outlet.Result result = sink.onAnswer(session, response, durablePosition);
         // Only now is it known whether the record could be read.
-        if (isRead && (result == Outlet.Result.SENT || answer.kind() != AnswerKind.LAST_RECORD)) {
-            tally.count(answer.verdict());
+        if (isRead && (result == Outlet.Result.SENT || response.kind() != AnswerKind.LAST_RECORD)) {
+            counters.count(response.verdict());
         }
         return result;
     }
 
-    private void onOpenDecided(final Session session, final Answer answer, final int handle) {
-        tally.count(answer.verdict());
-        if (!answer.verdict().isSuccess() && handle != FenceTable.NO_HANDLE) {
-            refusals.onOvertakenOpen(session, answer, handle);
+    private void onOpenDecided(final Session session, final Answer response, final int handle) {
+        counters.count(response.verdict());
+        if (!response.verdict().isSuccess() && handle != FenceTable.NO_HANDLE) {
+            refusals.onOvertakenOpen(session, response, handle);
         }
     }
 }

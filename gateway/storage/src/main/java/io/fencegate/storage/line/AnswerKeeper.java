@@ -11,12 +11,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class AnswerKeeper {
     private final UnsafeBuffer message;
-    private final ExclusivePublication answers;
+    private final ExclusivePublication publication;
     private int length;
 
     /** Allocates room for a message of {@code lengthMax} bytes, including its header. */
-    public AnswerKeeper(final ExclusivePublication answers, final int lengthMax) {
-        this.answers = answers;
+    public AnswerKeeper(final ExclusivePublication publication, final int lengthMax) {
+        this.publication = publication;
         message = new UnsafeBuffer(new byte[lengthMax]);
     }
 
@@ -35,7 +35,7 @@ public final class AnswerKeeper {
 
     /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     public boolean flush() {
-        if (length > 0 && answers.offer(message, 0, length) < 0) {
+        if (length > 0 && publication.offer(message, 0, length) < 0) {
             return false;
         }
         length = 0;

@@ -11,18 +11,18 @@ import io.fencegate.storage.session.SessionEnd;
  */
 public final class ClientChannel {
     private final Image requests;
-    private final ExclusivePublication answers;
+    private final ExclusivePublication responses;
     private final Session session;
-    private final ReadPosition read;
+    private final ReadPosition readPosition;
     private SessionEnd end;
 
     /** Creates the channel of a client whose response publication is connected. */
     public ClientChannel(
-            final Image requests, final ExclusivePublication answers, final Session session, final ReadPosition read) {
+            final Image requests, final ExclusivePublication responses, final Session session, final ReadPosition readPosition) {
         this.requests = requests;
-        this.answers = answers;
+        this.responses = responses;
         this.session = session;
-        this.read = read;
+        this.readPosition = readPosition;
     }
 
     public Image requests() {
@@ -31,7 +31,7 @@ public final class ClientChannel {
 
     /** Returns the response publication. */
     public ExclusivePublication answers() {
-        return answers;
+        return responses;
     }
 
     public Session session() {
@@ -40,7 +40,7 @@ public final class ClientChannel {
 
     /** Returns the client's position in its responses. */
     public ReadPosition read() {
-        return read;
+        return readPosition;
     }
 
     /** Returns why the session ended, or null while it is served. */

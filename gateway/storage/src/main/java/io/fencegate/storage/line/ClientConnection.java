@@ -24,11 +24,11 @@ final class ClientConnection extends FrameReader implements Caller {
     private final Session session;
     private final RequestDecoder decoder;
     private final RequestAssembler assembler;
-    private final ResponseTarget way;
+    private final ResponseTarget target;
     private final Handover handover;
     private final NanoClock cycleClock;
     private final int transport;
-    private Intake intake = Intake.ALL;
+    private Intake filter = Intake.ALL;
     private long pollAtNs;
 
     /** Never read: it keeps the compiler from dropping the loads. */
@@ -37,7 +37,7 @@ final class ClientConnection extends FrameReader implements Caller {
     ClientConnection(
             final ClientChannel channel,
             final RequestDecoder decoder,
-            final ResponseTarget way,
+            final ResponseTarget target,
             final Handover handover,
             final NanoClock cycleClock) {
         super(channel.requests());
@@ -45,7 +45,7 @@ final class ClientConnection extends FrameReader implements Caller {
         this.session = channel.session();
         this.decoder = decoder;
         this.assembler = new RequestAssembler(session, decoder, WireLimits.MESSAGE_LENGTH_MAX);
-        this.way = way;
+        this.target = target;
         this.handover = handover;
         this.cycleClock = cycleClock;
         transport = channel.answers().channel().startsWith(CommonContext.IPC_CHANNEL)
@@ -65,9 +65,9 @@ final class ClientConnection extends FrameReader implements Caller {
         if (nowNs - pollAtNs < 0) {
             return 0;
         }
-        if (intake != allowed) {
-            intake = allowed;
-            assembler.intake(allowed);
+        if (filter != allowed) {
+            filter = allowed;
+            assembler.filter(allowed);
         }
         final int fragments = poll(limit);
         if (fragments > 1 && fragments < limit && transport == EventLoopAgent.IPC) {
@@ -83,7 +83,7 @@ final class ClientConnection extends FrameReader implements Caller {
             prefetched = buffer.getByte(offset + length / 2) + buffer.getByte(offset + length - 1);
         }
         final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
-        if (isWhole && intake == Intake.ALL && assembler.isEmpty() && session.isRead()) {
+        if (isWhole && filter == Intake.ALL && assembler.isEmpty() && session.isRead()) {
             decoder.onMessage(session, buffer, offset, length, length);
             return Action.CONTINUE;
         }
@@ -96,14 +96,14 @@ final class ClientConnection extends FrameReader implements Caller {
     }
 
     @Override
-    public boolean isGone() {
+    public boolean isClosed() {
         return channel.requests().isClosed();
     }
 
     @Override
-    public void turnTo() {
-        way.to(channel.answers());
-        way.onTransport(transport);
+    public void selectForResponses() {
+        target.select(channel.answers());
+        target.onTransport(transport);
     }
 
     @Override

@@ -41,17 +41,17 @@ public final class EventLoopAgent implements Agent {
      */
     private static final int LONE_POLLS = 128;
 
-    private final ResponseTarget way = new ResponseTarget();
-    private final AtomicReference<Served> served = new AtomicReference<>();
+    private final ResponseTarget target = new ResponseTarget();
+    private final AtomicReference<Served> recoveredState = new AtomicReference<>();
     private final SessionLimits limits;
     private final Handover handover;
     private final ResourceInquiry inquiry;
-    private final OlderRecords older;
+    private final OlderRecords olderRecords;
     private final GatewayCounters counters;
     private final NanoClock clock;
     private final EpochClock epochClock;
-    private final RequestDecoder requests;
-    private final DutyCycle duty;
+    private final RequestDecoder decoder;
+    private final DutyCycle dutyCycle;
     private volatile boolean isDraining;
     private volatile boolean isDrained;
     private volatile boolean isServing;
@@ -64,7 +64,7 @@ public final class EventLoopAgent implements Agent {
      *
      * @param handover delivers admitted clients, and takes back those whose sessions have ended
      * @param inquiry the replay agent's lookups in the fence table
-     * @param older fetches records of older segments through the replay agent
+     * @param olderRecords fetches records of older segments through the replay agent
      * @param clock a monotonic clock
      * @param epochClock the wall clock, used only for the records' timestamps and the heartbeat counter
      */
@@ -72,23 +72,23 @@ public final class EventLoopAgent implements Agent {
             final SessionLimits limits,
             final Handover handover,
             final ResourceInquiry inquiry,
-            final OlderRecords older,
+            final OlderRecords olderRecords,
             final GatewayCounters counters,
             final NanoClock clock,
             final EpochClock epochClock) {
         this.limits = limits;
         this.handover = handover;
         this.inquiry = inquiry;
-        this.older = older;
+        this.olderRecords = olderRecords;
         this.counters = counters;
         this.clock = clock;
         this.epochClock = epochClock;
-        final GatewayRules law = new RecoveringRules(new RefusalPublisher(way), counters);
+        final GatewayRules rules = new RecoveringRules(new RefusalPublisher(target), counters);
         counters.state(LineState.RECOVERING);
         counters.sessionsMax(limits.sessionsMax());
         nowNs = clock.nanoTime();
-        duty = new DutyCycle(law, counters, nowNs);
-        requests = new RequestDecoder(duty.requests());
+        dutyCycle = new DutyCycle(rules, counters, nowNs);
+        decoder = new RequestDecoder(dutyCycle.requests());
     }
 
     /**
@@ -109,18 +109,18 @@ public final class EventLoopAgent implements Agent {
 
     /** Starts serving with the recovered state, from the next duty cycle. Any thread may call this, once. */
     public void serve(final Served recovered) {
-        served.setRelease(recovered);
+        recoveredState.setRelease(recovered);
     }
 
     /**
      * Creates the sink that publishes a serving event loop's responses.
      *
-     * @param facts the fields of a {@code Welcome}
+     * @param info the fields of a {@code Welcome}
      * @param journal holds the records that reads return
      * @param fences locates each resource's last record in that journal
      */
-    public Outlet responses(final GatewayFacts facts, final RecordReader journal, final FenceTable fences) {
-        return new ResponsePublisher(way, facts, journal, older, fences);
+    public Outlet responses(final GatewayFacts info, final RecordReader journal, final FenceTable fences) {
+        return new ResponsePublisher(target, info, journal, olderRecords, fences);
     }
 
     /** Serves with these rules as the leader of a replicated gateway, until {@link #standBy()}. Event loop only. */
@@ -131,8 +131,8 @@ public final class EventLoopAgent implements Agent {
 
     /** Ends all sessions without their pending responses, and refuses new ones. The event loop's thread. */
     public void standBy() {
-        duty.endSessions(SessionEnd.NOT_LEADER);
-        switchTo(new RecoveringRules(new RefusalPublisher(way), counters));
+        dutyCycle.endSessions(SessionEnd.NOT_LEADER);
+        switchTo(new RecoveringRules(new RefusalPublisher(target), counters));
         counters.state(LineState.STANDBY);
     }
 
@@ -153,7 +153,7 @@ public final class EventLoopAgent implements Agent {
 
     /** Returns the transports that had responses due since the last call, as the bits {@link #IPC} and {@link #UDP}. */
     public int takeTransports() {
-        return way.takeTransports();
+        return target.takeTransports();
     }
 
     /** Returns the time at which the last duty cycle started, by this agent's clock. */
@@ -165,10 +165,10 @@ public final class EventLoopAgent implements Agent {
     public int doWork() {
         int work;
         do {
-            beginTurn();
-            work = isDraining ? drainAnswers() : serveClients();
+            startCycle();
+            work = isDraining ? drainResponses() : serveClients();
             hadWork = work > 0;
-        } while (work == 0 && !isDraining && !duty.mayRest());
+        } while (work == 0 && !isDraining && !dutyCycle.maySleep());
         return work;
     }
 
@@ -179,66 +179,66 @@ public final class EventLoopAgent implements Agent {
 
     @Override
     public void onClose() {
-        duty.close();
+        dutyCycle.close();
         counters.state(LineState.CLOSED);
     }
 
     private void switchTo(final GatewayRules rules) {
-        duty.law(rules, nowNs + epochOffsetNs);
-        requests.handler(rules.requests());
+        dutyCycle.setRules(rules, nowNs + epochOffsetNs);
+        decoder.handler(rules.requests());
     }
 
-    private void beginTurn() {
-        final long beganNs = nowNs;
+    private void startCycle() {
+        final long startNs = nowNs;
         nowNs = clock.nanoTime();
         // A cycle with work is followed at once by the next, so one clock reading ends one and starts the other.
         if (hadWork) {
-            counters.turn(nowNs - beganNs);
+            counters.onCycle(nowNs - startNs);
         }
-        duty.beginTurn(nowNs, nowNs + epochOffsetNs);
+        dutyCycle.startCycle(nowNs, nowNs + epochOffsetNs);
     }
 
     private int serveClients() {
-        final int work = takeServed() + admitClient() + duty.serve() + answerInquiry() + tendSessions();
-        return work == 0 && hadWork && way.isIpc() ? duty.awaitLoneClient(LONE_POLLS) : work;
+        final int work = startServing() + admitClient() + dutyCycle.serve() + completeInquiry() + checkSessions();
+        return work == 0 && hadWork && target.isIpc() ? dutyCycle.awaitLoneClient(LONE_POLLS) : work;
     }
 
-    private int drainAnswers() {
-        final int work = duty.releaseAnswers() + tendSessions();
-        isDrained = duty.isAnswered();
+    private int drainResponses() {
+        final int work = dutyCycle.releaseResponses() + checkSessions();
+        isDrained = dutyCycle.isDrained();
         return work;
     }
 
-    private int takeServed() {
-        if (isServing || served.getAcquire() == null) {
+    private int startServing() {
+        if (isServing || recoveredState.getAcquire() == null) {
             return 0;
         }
         isServing = true;
-        switchTo(servingLaw(served.getAcquire()));
+        switchTo(servingRules(recoveredState.getAcquire()));
         counters.state(LineState.SERVING);
         return 1;
     }
 
-    private GatewayRules servingLaw(final Served recovered) {
+    private GatewayRules servingRules(final Served recovered) {
         final Journal journal = recovered.journal();
         final JournalRecorder recorder = new JournalRecorder(journal, recovered.appended());
-        final LawParts parts = new LawParts(
+        final LawParts context = new LawParts(
                 recovered.fences(),
                 recovered.sealer(),
                 recorder,
                 recorder,
                 recovered.durability() == Durability.DISK,
                 recovered.scope());
-        final GatewayFacts facts = new GatewayFacts(
+        final GatewayFacts info = new GatewayFacts(
                 journal.identity(), journal.generation(), recovered.payloadLengthMax(), limits.answersPendingMax());
-        return new ServingRules(parts, limits, responses(facts, journal.reader(), recovered.fences()), counters);
+        return new ServingRules(context, limits, responses(info, journal.reader(), recovered.fences()), counters);
     }
 
-    private int answerInquiry() {
+    private int completeInquiry() {
         if (!isServing) {
             return 0;
         }
-        final Served recovered = served.getPlain();
+        final Served recovered = recoveredState.getPlain();
         return inquiry.answer(recovered.fences(), recovered.journal().position());
     }
 
@@ -247,17 +247,17 @@ public final class EventLoopAgent implements Agent {
         if (channel == null) {
             return 0;
         }
-        duty.admit(new ClientConnection(channel, requests, way, handover, this::nowNs));
+        dutyCycle.admit(new ClientConnection(channel, decoder, target, handover, this::nowNs));
         return 1;
     }
 
-    private int tendSessions() {
-        if (!duty.isTendingDue()) {
+    private int checkSessions() {
+        if (!dutyCycle.isSessionCheckDue()) {
             return 0;
         }
         final long epochMs = epochClock.time();
         epochOffsetNs = epochMs * NANOS_PER_MILLI - nowNs;
         counters.heartbeat(epochMs);
-        return duty.tendSessions();
+        return dutyCycle.checkSessions();
     }
 }

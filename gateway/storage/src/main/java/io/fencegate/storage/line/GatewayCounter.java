@@ -49,7 +49,7 @@ public enum GatewayCounter {
     /** The longest duty cycle that did work, in nanoseconds. */
     TURN_LONGEST(5113, "turnLongestNs", false, "longest event loop duty cycle that did work"),
 
-    /** Duty cycles that took longer than {@link #TURN_LONG_NS}. */
+    /** Duty cycles that took longer than {@link #LONG_CYCLE_NS}. */
     TURNS_LONG(5114, "turnsLong", true, "event loop duty cycles longer than 1 ms"),
 
     /** Checkpoints that failed and were postponed, so that the next recovery replays more. */
@@ -83,7 +83,7 @@ public enum GatewayCounter {
     /** Shows other processes that the event loop runs. */
     HEARTBEAT(5121, "heartbeatMs", false, "time of the event loop's last heartbeat");
 
-    static final long TURN_LONG_NS = 1_000_000;
+    static final long LONG_CYCLE_NS = 1_000_000;
 
     private static final String PREFIX = "fencegate gateway ";
     private static final String VERDICT = "verdict=";
@@ -91,14 +91,14 @@ public enum GatewayCounter {
     private final int typeId;
     private final String title;
     private final boolean isRising;
-    private final String explanation;
+    private final String description;
     private final List<Verdict> verdicts;
 
-    GatewayCounter(final int typeId, final String title, final boolean isRising, final String explanation) {
+    GatewayCounter(final int typeId, final String title, final boolean isRising, final String description) {
         this.typeId = typeId;
         this.title = title;
         this.isRising = isRising;
-        this.explanation = explanation;
+        this.description = description;
         verdicts = List.of();
     }
 
@@ -106,7 +106,7 @@ public enum GatewayCounter {
         this.typeId = typeId;
         this.title = title;
         isRising = true;
-        explanation = VERDICT;
+        description = VERDICT;
         this.verdicts = List.of(verdicts);
     }
 
@@ -138,10 +138,10 @@ public enum GatewayCounter {
 
     /** Extracts the verdict's name from a label in the counters file, for a counter that has {@link #verdicts}. */
     public String member(final String label) {
-        return label.substring(label.indexOf(explanation) + explanation.length());
+        return label.substring(label.indexOf(description) + description.length());
     }
 
     String label(final String member) {
-        return PREFIX + title + ": " + explanation + member;
+        return PREFIX + title + ": " + description + member;
     }
 }

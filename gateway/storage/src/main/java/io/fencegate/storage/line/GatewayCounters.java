@@ -20,9 +20,9 @@ import org.agrona.concurrent.status.AtomicCounter;
 public final class GatewayCounters implements Tally, JournalTally {
     private final Map<GatewayCounter, AtomicCounter> counters = new EnumMap<>(GatewayCounter.class);
     private final Map<GatewayCounter, AtomicCounter[]> countersByVerdict = new EnumMap<>(GatewayCounter.class);
-    private final AtomicCounter[] answers;
+    private final AtomicCounter[] responses;
     private final AtomicCounter payloadBytes;
-    private final AtomicCounter turnLongest;
+    private final AtomicCounter cycleLongest;
     private final RefusalLog refusalLog = new RefusalLog();
 
     /** Allocates the counters in the media driver's file. Call it before the agents start. */
@@ -39,9 +39,9 @@ public final class GatewayCounters implements Tally, JournalTally {
                 countersByVerdict.put(counter, byVerdict(counter, source));
             }
         }
-        answers = countersByVerdict.get(GatewayCounter.ANSWERS);
+        responses = countersByVerdict.get(GatewayCounter.ANSWERS);
         payloadBytes = counters.get(GatewayCounter.PAYLOAD_BYTES);
-        turnLongest = counters.get(GatewayCounter.TURN_LONGEST);
+        cycleLongest = counters.get(GatewayCounter.TURN_LONGEST);
         set(GatewayCounter.PID, SystemUtil.getPid());
         heartbeat(System.currentTimeMillis());
     }
@@ -118,7 +118,7 @@ public final class GatewayCounters implements Tally, JournalTally {
 
     @Override
     public void count(final Verdict verdict) {
-        answers[verdict.code()].incrementRelease();
+        responses[verdict.code()].incrementRelease();
     }
 
     @Override
@@ -141,14 +141,14 @@ public final class GatewayCounters implements Tally, JournalTally {
         count(GatewayCounter.SESSIONS_ENDED);
     }
 
-    void state(final LineState line) {
-        set(GatewayCounter.STATE, line.code());
+    void state(final LineState state) {
+        set(GatewayCounter.STATE, state.code());
     }
 
     /** Records the duration of a duty cycle that did work. */
-    void turn(final long elapsedNs) {
-        turnLongest.proposeMaxRelease(elapsedNs);
-        if (elapsedNs > GatewayCounter.TURN_LONG_NS) {
+    void onCycle(final long elapsedNs) {
+        cycleLongest.proposeMaxRelease(elapsedNs);
+        if (elapsedNs > GatewayCounter.LONG_CYCLE_NS) {
             count(GatewayCounter.TURNS_LONG);
         }
     }

@@ -10,14 +10,14 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  */
 public final class Handover {
     private final OneToOneConcurrentArrayQueue<ClientChannel> admitted;
-    private final OneToOneConcurrentArrayQueue<ClientChannel> left;
+    private final OneToOneConcurrentArrayQueue<ClientChannel> ended;
     private final int channelsMax;
 
     /** Creates the queues for up to {@code channelsMax} clients. */
     public Handover(final int channelsMax) {
         this.channelsMax = channelsMax;
         admitted = new OneToOneConcurrentArrayQueue<>(channelsMax);
-        left = new OneToOneConcurrentArrayQueue<>(channelsMax);
+        ended = new OneToOneConcurrentArrayQueue<>(channelsMax);
     }
 
     /** Returns the maximum number of clients. Any thread. */
@@ -38,8 +38,8 @@ public final class Handover {
     /** Returns a client whose session has ended to the admission agent. The serving agent must not use it again. */
     public void giveBack(final ClientChannel channel, final SessionEnd reason) {
         channel.end(reason);
-        if (!left.offer(channel)) {
-            throw new IllegalStateException("the queue of departing clients is full: capacity=" + left.capacity());
+        if (!ended.offer(channel)) {
+            throw new IllegalStateException("the queue of departing clients is full: capacity=" + ended.capacity());
         }
     }
 
@@ -52,6 +52,6 @@ public final class Handover {
 
     /** Returns the next client whose session has ended, or null. The admission agent's thread. */
     public ClientChannel pollLeft() {
-        return left.poll();
+        return ended.poll();
     }
 }

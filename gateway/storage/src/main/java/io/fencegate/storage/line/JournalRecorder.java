@@ -27,7 +27,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
-    public void onTurn(final long epochNs) {
+    public void onDutyCycle(final long epochNs) {
         appender.timestampNs(epochNs);
         appender.prefetch();
     }
@@ -113,7 +113,7 @@ final class JournalRecorder implements Recorder, SyncProgress {
     }
 
     @Override
-    public void want(final long position) {
+    public void requestSync(final long position) {
         appended.publish(position);
     }
 

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class OlderRecord {
     private static final int GONE = 0;
     private static final int FOUND = 1;
-    private static final int WANTED = 2;
+    private static final int REQUESTED = 2;
     private static final int DAMAGED = 3;
     private static final int UNREADABLE = 4;
 
@@ -32,34 +32,34 @@ final class OlderRecord {
     private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[WireLimits.PAYLOAD_LENGTH_MAX]);
     private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
     private final RecordRef record = new RecordRef();
-    private Session asker;
+    private Session requester;
 
     /** Requests a record for a session. */
-    void want(final RecordRef wanted, final Session session) {
-        record.set(wanted.generation(), wanted.position(), wanted.locator());
-        asker = session;
-        state.setRelease(WANTED);
+    void request(final RecordRef requested, final Session session) {
+        record.set(requested.generation(), requested.position(), requested.locator());
+        requester = session;
+        state.setRelease(REQUESTED);
     }
 
     /** Returns whether this slot holds, or is fetching, this record. */
-    boolean isFor(final RecordRef wanted) {
-        return record.position() == wanted.position()
-                && record.generation() == wanted.generation()
-                && record.locator() == wanted.locator();
+    boolean isFor(final RecordRef requested) {
+        return record.position() == requested.position()
+                && record.generation() == requested.generation()
+                && record.locator() == requested.locator();
     }
 
     /** Returns whether no fetch is pending. Any thread. */
     boolean isFetched() {
-        return state.getAcquire() != WANTED;
+        return state.getAcquire() != REQUESTED;
     }
 
     /**
      * Notes that a session has used the result. The slot is free once its requester has. A record that was found stays
      * cached until the slot is reused; a failure does not.
      */
-    void seen(final Session session) {
-        if (asker == session || isFree()) {
-            asker = null;
+    void release(final Session session) {
+        if (requester == session || isFree()) {
+            requester = null;
             if (!isFound()) {
                 record.set(0, 0, 0);
             }
@@ -67,13 +67,13 @@ final class OlderRecord {
     }
 
     /** Drops the claim of a session that is back-pressured, so that it does not keep the slot from others. */
-    void leave(final Session session) {
-        asker = asker == session ? null : asker;
+    void dropClaim(final Session session) {
+        requester = requester == session ? null : requester;
     }
 
     /** Returns whether no fetch is pending and no live session waits for the result. */
     boolean isFree() {
-        return isFetched() && (asker == null || asker.state() == SessionState.ENDED);
+        return isFetched() && (requester == null || requester.state() == SessionState.ENDED);
     }
 
     /** After the fetch, returns false if there is a {@link #refusal} instead of a record. */
@@ -100,11 +100,11 @@ final class OlderRecord {
 
     /** Reads the record if it is requested. The replay agent's thread. */
     int fetch(final StoredRecords stored, final RecordView view, final Consumer<RuntimeException> onFailure) {
-        if (state.getAcquire() != WANTED) {
+        if (state.getAcquire() != REQUESTED) {
             return 0;
         }
         try {
-            state.setRelease(isRead(stored, view) ? FOUND : GONE);
+            state.setRelease(tryRead(stored, view) ? FOUND : GONE);
         } catch (final JournalCorruptException damaged) {
             // One client's read must not stop the gateway for all others.
             onFailure.accept(damaged);
@@ -116,7 +116,7 @@ final class OlderRecord {
         return 1;
     }
 
-    private boolean isRead(final StoredRecords stored, final RecordView view) {
+    private boolean tryRead(final StoredRecords stored, final RecordView view) {
         if (!stored.read(record.generation(), record.position(), record.locator(), view)) {
             return false;
         }

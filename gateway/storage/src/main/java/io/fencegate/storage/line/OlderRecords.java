@@ -16,17 +16,17 @@ import java.util.function.Consumer;
  */
 public final class OlderRecords {
     /** The most fetches that can be in progress. */
-    static final int PLACES = 8;
+    static final int SLOTS = 8;
 
-    private final OlderRecord[] places = new OlderRecord[PLACES];
+    private final OlderRecord[] slots = new OlderRecord[SLOTS];
     private final RecordView view = new RecordView();
-    private int placeNext;
-    private Session first;
+    private int slotNext;
+    private Session firstWaiter;
 
     /** Allocates all slots. */
     public OlderRecords() {
-        for (int i = 0; i < PLACES; i++) {
-            places[i] = new OlderRecord();
+        for (int i = 0; i < SLOTS; i++) {
+            slots[i] = new OlderRecord();
         }
     }
 
@@ -34,52 +34,52 @@ public final class OlderRecords {
      * Looks up a record, and requests it if it is not cached. A session that found no free slot gets the next one,
      * ahead of the sessions that were just served. Event loop only.
      *
-     * @return the slot with the result, which is reserved until {@link OlderRecord#seen}; null while the fetch is in
+     * @return the slot with the result, which is reserved until {@link OlderRecord#release}; null while the fetch is in
      *     progress or waits for a slot
      */
     OlderRecord find(final Session session, final RecordRef record) {
-        int free = PLACES;
-        for (int i = 0; i < PLACES; i++) {
-            final int index = (placeNext + i) % PLACES;
-            final OlderRecord place = places[index];
-            if (place.isFor(record)) {
-                if (!place.isFetched()) {
+        int free = SLOTS;
+        for (int i = 0; i < SLOTS; i++) {
+            final int index = (slotNext + i) % SLOTS;
+            final OlderRecord slot = slots[index];
+            if (slot.isFor(record)) {
+                if (!slot.isFetched()) {
                     return null;
                 }
-                giveWay(session);
-                return place;
+                stopWaiting(session);
+                return slot;
             }
-            if (free == PLACES && place.isFree()) {
+            if (free == SLOTS && slot.isFree()) {
                 free = index;
             }
         }
-        final boolean isNext = first == null || first == session || first.state() == SessionState.ENDED;
-        if (isNext && free < PLACES) {
-            places[free].want(record, session);
-            placeNext = (free + 1) % PLACES;
-            first = null;
+        final boolean isNext = firstWaiter == null || firstWaiter == session || firstWaiter.state() == SessionState.ENDED;
+        if (isNext && free < SLOTS) {
+            slots[free].request(record, session);
+            slotNext = (free + 1) % SLOTS;
+            firstWaiter = null;
         } else if (isNext) {
-            first = session;
+            firstWaiter = session;
         }
         return null;
     }
 
     /** Drops all claims of a session that is back-pressured, so that others do not wait for it. Event loop only. */
-    void leave(final Session session) {
-        giveWay(session);
-        for (final OlderRecord place : places) {
-            place.leave(session);
+    void dropClaims(final Session session) {
+        stopWaiting(session);
+        for (final OlderRecord slot : slots) {
+            slot.dropClaim(session);
         }
     }
 
-    private void giveWay(final Session session) {
-        first = first == session ? null : first;
+    private void stopWaiting(final Session session) {
+        firstWaiter = firstWaiter == session ? null : firstWaiter;
     }
 
     /** Returns whether any fetch is pending. Any thread. */
     public boolean isAnyWanted() {
-        for (final OlderRecord place : places) {
-            if (!place.isFetched()) {
+        for (final OlderRecord slot : slots) {
+            if (!slot.isFetched()) {
                 return true;
             }
         }
@@ -94,8 +94,8 @@ public final class OlderRecords {
      */
     public int fetch(final StoredRecords stored, final Consumer<RuntimeException> onFailure) {
         int work = 0;
-        for (final OlderRecord place : places) {
-            work += place.fetch(stored, view, onFailure);
+        for (final OlderRecord slot : slots) {
+            work += slot.fetch(stored, view, onFailure);
         }
         return work;
     }

@@ -19,12 +19,12 @@ public final class PatientDriver {
     private static final Logger LOGGER = LoggerFactory.getLogger(PatientDriver.class);
 
     /** A driver that is not stalled responds much sooner. */
-    private static final long TOLD_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final Aeron aeron;
-    private boolean isTold;
+    private boolean hasWarned;
 
     public PatientDriver(final Aeron aeron) {
         this.aeron = aeron;
@@ -37,19 +37,19 @@ public final class PatientDriver {
      */
     public AtomicCounter addCounter(final int typeId, final String label) {
         final long id = aeron.asyncAddCounter(typeId, label);
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         AtomicCounter counter = aeron.getCounter(id);
         while (counter == null) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new AeronException("interrupted while waiting for the media driver");
             }
-            if (!isTold && System.nanoTime() - beganNs > TOLD_AFTER_NS) {
-                isTold = true;
+            if (!hasWarned && System.nanoTime() - startNs > WARN_AFTER_NS) {
+                hasWarned = true;
                 LOGGER.warn("the media driver is running but not responding, possibly because a client was killed"
                         + " while sending it a command; waiting for the driver to time out that client"
                         + " (aeron.client.liveness.timeout)");
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_NS);
             counter = aeron.getCounter(id);
         }
         return counter;

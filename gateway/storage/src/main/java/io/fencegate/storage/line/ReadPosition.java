@@ -15,21 +15,21 @@ import org.agrona.concurrent.status.CountersReader;
 public final class ReadPosition {
     private static final int SESSION_ID_OFFSET = 8;
     private static final int STREAM_ID_OFFSET = 12;
-    private static final int NOT_SOUGHT = Integer.MIN_VALUE;
+    private static final int NOT_LOOKED_UP = Integer.MIN_VALUE;
 
     private final CountersReader counters;
-    private final ExclusivePublication answers;
-    private int counterId = NOT_SOUGHT;
+    private final ExclusivePublication responses;
+    private int counterId = NOT_LOOKED_UP;
 
     /** Creates a reader for a connected publication. The counter is looked up on first use. */
-    public ReadPosition(final CountersReader counters, final ExclusivePublication answers) {
+    public ReadPosition(final CountersReader counters, final ExclusivePublication responses) {
         this.counters = counters;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     /** Returns the position in bytes, or {@link Long#MAX_VALUE} if the reader is gone. */
     public long get() {
-        if (counterId == NOT_SOUGHT) {
+        if (counterId == NOT_LOOKED_UP) {
             counterId = find();
         }
         return counterId == CountersReader.NULL_COUNTER_ID
@@ -39,16 +39,16 @@ public final class ReadPosition {
     }
 
     private int find() {
-        final int typeWanted = answers.channel().startsWith("aeron:ipc")
+        final int typeId = responses.channel().startsWith("aeron:ipc")
                 ? AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID
                 : AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID;
         final AtomicBuffer metaData = counters.metaDataBuffer();
         for (int id = 0; id <= counters.maxCounterId(); id++) {
             final int key = CountersReader.metaDataOffset(id) + CountersReader.KEY_OFFSET;
             if (counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED
-                    && counters.getCounterTypeId(id) == typeWanted
-                    && metaData.getInt(key + SESSION_ID_OFFSET) == answers.sessionId()
-                    && metaData.getInt(key + STREAM_ID_OFFSET) == answers.streamId()) {
+                    && counters.getCounterTypeId(id) == typeId
+                    && metaData.getInt(key + SESSION_ID_OFFSET) == responses.sessionId()
+                    && metaData.getInt(key + STREAM_ID_OFFSET) == responses.streamId()) {
                 return id;
             }
         }

@@ -18,71 +18,71 @@ final class RefusalPublisher implements Outlet {
     private final WriteRefusedEncoder writeRefused = new WriteRefusedEncoder();
     private final RequestRefusedEncoder requestRefused = new RequestRefusedEncoder();
     private final BufferClaim claim = new BufferClaim();
-    private final ResponseTarget way;
+    private final ResponseTarget target;
 
-    RefusalPublisher(final ResponseTarget way) {
-        this.way = way;
+    RefusalPublisher(final ResponseTarget target) {
+        this.target = target;
     }
 
     @Override
-    public Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
-        switch (answer.kind()) {
+    public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
+        switch (response.kind()) {
             case OPEN_REFUSED:
-                return openRefused(answer);
+                return openRefused(response);
             case WRITE_REFUSED:
-                return writeRefused(answer);
+                return writeRefused(response);
             case REQUEST_REFUSED:
-                return requestRefused(answer);
+                return requestRefused(response);
             default:
-                throw new IllegalStateException("response is not a refusal: kind=" + answer.kind());
+                throw new IllegalStateException("response is not a refusal: kind=" + response.kind());
         }
     }
 
-    private Result openRefused(final Answer answer) {
-        final ExclusivePublication publication = way.publication();
+    private Result openRefused(final Answer response) {
+        final ExclusivePublication publication = target.publication();
         if (publication.tryClaim(WireLimits.HEADER_LENGTH + OpenRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         openRefused
                 .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
-                .correlationId(answer.correlationId())
-                .token(answer.token())
-                .fenceToken(answer.fenceToken())
-                .fenceClientId(answer.fenceClientId())
-                .proof(answer.proof())
-                .verdict((short) answer.verdict().code());
+                .correlationId(response.correlationId())
+                .token(response.token())
+                .fenceToken(response.fenceToken())
+                .fenceClientId(response.fenceClientId())
+                .proof(response.proof())
+                .verdict((short) response.verdict().code());
         claim.commit();
         return Result.SENT;
     }
 
-    private Result writeRefused(final Answer answer) {
-        final ExclusivePublication publication = way.publication();
+    private Result writeRefused(final Answer response) {
+        final ExclusivePublication publication = target.publication();
         if (publication.tryClaim(WireLimits.HEADER_LENGTH + WriteRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         writeRefused
                 .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
-                .token(answer.token())
-                .sequence(answer.sequence())
-                .fenceToken(answer.fenceToken())
-                .fenceClientId(answer.fenceClientId())
-                .sequenceExpected(answer.sequenceExpected())
-                .handle(answer.handle())
-                .verdict((short) answer.verdict().code());
+                .token(response.token())
+                .sequence(response.sequence())
+                .fenceToken(response.fenceToken())
+                .fenceClientId(response.fenceClientId())
+                .sequenceExpected(response.sequenceExpected())
+                .handle(response.handle())
+                .verdict((short) response.verdict().code());
         claim.commit();
         return Result.SENT;
     }
 
-    private Result requestRefused(final Answer answer) {
-        final ExclusivePublication publication = way.publication();
+    private Result requestRefused(final Answer response) {
+        final ExclusivePublication publication = target.publication();
         if (publication.tryClaim(WireLimits.HEADER_LENGTH + RequestRefusedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         requestRefused
                 .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
-                .correlationId(answer.correlationId())
-                .templateId(answer.templateId())
-                .verdict((short) answer.verdict().code());
+                .correlationId(response.correlationId())
+                .templateId(response.templateId())
+                .verdict((short) response.verdict().code());
         claim.commit();
         return Result.SENT;
     }

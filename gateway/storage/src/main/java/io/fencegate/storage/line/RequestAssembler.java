@@ -20,54 +20,54 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class RequestAssembler implements ControlledFragmentHandler {
     private final Session session;
-    private final RequestDecoder requests;
+    private final RequestDecoder decoder;
     private final int messageLengthMax;
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private int length;
     private int lengthSent;
-    private boolean isBegun;
+    private boolean isAssembling;
     private boolean isBroken;
-    private Intake intake = Intake.ALL;
+    private Intake filter = Intake.ALL;
 
     /** Creates an assembler that keeps up to {@code messageLengthMax} bytes of a message. */
-    RequestAssembler(final Session session, final RequestDecoder requests, final int messageLengthMax) {
+    RequestAssembler(final Session session, final RequestDecoder decoder, final int messageLengthMax) {
         this.session = session;
-        this.requests = requests;
+        this.decoder = decoder;
         this.messageLengthMax = messageLengthMax;
     }
 
     /** Whether no message is partly assembled. */
     boolean isEmpty() {
-        return !isBegun && !isBroken;
+        return !isAssembling && !isBroken;
     }
 
     /** Sets which requests may be read. */
-    void intake(final Intake now) {
-        intake = now;
+    void filter(final Intake next) {
+        filter = next;
     }
 
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         final boolean isBegin = (header.flags() & FrameDescriptor.BEGIN_FRAG_FLAG) != 0;
         final boolean isEnd = (header.flags() & FrameDescriptor.END_FRAG_FLAG) != 0;
-        if (isEnd && (!session.isRead() || !isTaken(buffer, offset, length, isBegin))) {
+        if (isEnd && (!session.isRead() || !isAccepted(buffer, offset, length, isBegin))) {
             return Action.ABORT;
         }
-        isBroken |= isBegin == isBegun;
-        isBegun = !isEnd;
+        isBroken |= isBegin == isAssembling;
+        isAssembling = !isEnd;
         if (isBroken) {
             onBroken(buffer, offset, isEnd);
         } else if (isBegin && isEnd) {
-            requests.onMessage(session, buffer, offset, length, length);
+            decoder.onMessage(session, buffer, offset, length, length);
         } else {
             onPart(buffer, offset, length, isBegin, isEnd);
         }
         return Action.CONTINUE;
     }
 
-    private boolean isTaken(final DirectBuffer buffer, final int offset, final int length, final boolean isBegin) {
-        return intake == Intake.ALL
-                || intake.takes(
+    private boolean isAccepted(final DirectBuffer buffer, final int offset, final int length, final boolean isBegin) {
+        return filter == Intake.ALL
+                || filter.accepts(
                         isBegin
                                 ? RequestDecoder.templateId(buffer, offset, length)
                                 : RequestDecoder.templateId(message, 0, this.length));
@@ -76,7 +76,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
     /** Handles an unreadable stream: refuses it as malformed, if there is room for a response, and ends the session. */
     void onUnreadable() {
         if (session.isRead()) {
-            requests.onMessage(session, message, 0, 0, 0);
+            decoder.onMessage(session, message, 0, 0, 0);
         }
         session.leave(SessionEnd.FRAMES_BROKEN);
     }
@@ -84,7 +84,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
     private void onBroken(final DirectBuffer buffer, final int offset, final boolean isEnd) {
         if (isEnd) {
             isBroken = false;
-            requests.onMessage(session, buffer, offset, 0, 0);
+            decoder.onMessage(session, buffer, offset, 0, 0);
         }
     }
 
@@ -103,7 +103,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
         // Saturate, so that an endless message cannot overflow to a valid length.
         lengthSent = (int) Math.min(Integer.MAX_VALUE, (long) lengthSent + length);
         if (isEnd) {
-            requests.onMessage(session, message, 0, this.length, lengthSent);
+            decoder.onMessage(session, message, 0, this.length, lengthSent);
         }
     }
 }

@@ -20,8 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ResourceInquiry {
     private static final int FREE = 0;
-    private static final int ASKED = 1;
-    private static final int ANSWERED = 2;
+    private static final int REQUESTED = 1;
+    private static final int COMPLETED = 2;
 
     private final AtomicInteger state = new AtomicInteger(FREE);
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[WireLimits.NAME_LENGTH_MAX]);
@@ -47,7 +47,7 @@ public final class ResourceInquiry {
         }
         name.putBytes(0, buffer, 0, length);
         request.name(name, 0, length);
-        state.setRelease(ASKED);
+        state.setRelease(REQUESTED);
         return true;
     }
 
@@ -58,7 +58,7 @@ public final class ResourceInquiry {
      * @return the work count
      */
     public int answer(final FenceTable fences, final long positionLast) {
-        if (state.getAcquire() != ASKED) {
+        if (state.getAcquire() != REQUESTED) {
             return 0;
         }
         handle = fences.find(request);
@@ -71,18 +71,18 @@ public final class ResourceInquiry {
             lastToken = fences.lastToken(handle);
             lastSequence = fences.lastSequence(handle);
         }
-        state.setRelease(ANSWERED);
+        state.setRelease(COMPLETED);
         return 1;
     }
 
     /** Returns whether a lookup is waiting for {@link #answer}. Event loop only. */
     public boolean isAsked() {
-        return state.getAcquire() == ASKED;
+        return state.getAcquire() == REQUESTED;
     }
 
     /** Returns whether the result is available. It may be read only from then until {@link #done}. */
     public boolean isAnswered() {
-        return state.getAcquire() == ANSWERED;
+        return state.getAcquire() == COMPLETED;
     }
 
     /** Discards the result when it arrives, because its requester is gone. */

@@ -37,162 +37,162 @@ final class ResponsePublisher implements Outlet {
     private final UnsafeBuffer fixed = new UnsafeBuffer(new byte[FIXED_LENGTH]);
     private final RecordView record = new RecordView();
     private final BufferClaim claim = new BufferClaim();
-    private final ResponseTarget way;
+    private final ResponseTarget target;
     private final RefusalPublisher refusals;
-    private final GatewayFacts facts;
+    private final GatewayFacts info;
     private final RecordReader journal;
-    private final OlderRecords older;
+    private final OlderRecords olderRecords;
     private final FenceTable fences;
 
     /**
      * Creates the publisher.
      *
-     * @param facts the fields of a {@code Welcome}
+     * @param info the fields of a {@code Welcome}
      * @param journal reads records of the current segment
-     * @param older fetches records of older segments
+     * @param olderRecords fetches records of older segments
      * @param fences locates each resource's last record
      */
     ResponsePublisher(
-            final ResponseTarget way,
-            final GatewayFacts facts,
+            final ResponseTarget target,
+            final GatewayFacts info,
             final RecordReader journal,
-            final OlderRecords older,
+            final OlderRecords olderRecords,
             final FenceTable fences) {
-        this.way = way;
-        this.facts = facts;
+        this.target = target;
+        this.info = info;
         this.journal = journal;
-        this.older = older;
+        this.olderRecords = olderRecords;
         this.fences = fences;
-        refusals = new RefusalPublisher(way);
+        refusals = new RefusalPublisher(target);
     }
 
     @Override
-    public Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
-        return answer.kind() == AnswerKind.WRITE_ACCEPTED
-                ? writeAccepted(answer)
-                : onOther(session, answer, durablePosition);
+    public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
+        return response.kind() == AnswerKind.WRITE_ACCEPTED
+                ? writeAccepted(response)
+                : onOther(session, response, durablePosition);
     }
 
-    private Result onOther(final Session session, final Answer answer, final long durablePosition) {
-        switch (answer.kind()) {
+    private Result onOther(final Session session, final Answer response, final long durablePosition) {
+        switch (response.kind()) {
             case LAST_RECORD:
-                return lastRecord(session, answer, durablePosition);
+                return lastRecord(session, response, durablePosition);
             case OPENED:
-                return opened(answer);
+                return opened(response);
             case WELCOME:
-                return welcome(session, answer);
+                return welcome(session, response);
             default:
-                return refusals.onAnswer(session, answer, durablePosition);
+                return refusals.onAnswer(session, response, durablePosition);
         }
     }
 
-    private Result writeAccepted(final Answer answer) {
-        final ExclusivePublication publication = way.publication();
+    private Result writeAccepted(final Answer response) {
+        final ExclusivePublication publication = target.publication();
         if (publication.tryClaim(WireLimits.HEADER_LENGTH + WriteAcceptedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         writeAccepted
                 .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
-                .token(answer.token())
-                .sequence(answer.sequence())
-                .generation(answer.record().generation())
-                .position(answer.record().position())
-                .handle(answer.handle())
-                .verdict((short) answer.verdict().code());
+                .token(response.token())
+                .sequence(response.sequence())
+                .generation(response.record().generation())
+                .position(response.record().position())
+                .handle(response.handle())
+                .verdict((short) response.verdict().code());
         claim.commit();
         return Result.SENT;
     }
 
-    private Result lastRecord(final Session session, final Answer answer, final long durablePosition) {
-        if (way.publication().availableWindow() <= 0) {
+    private Result lastRecord(final Session session, final Answer response, final long durablePosition) {
+        if (target.publication().availableWindow() <= 0) {
             // Reading and verifying a record in every cycle, without being able to send it, would slow all clients.
-            older.leave(session);
+            olderRecords.dropClaims(session);
             return Result.BLOCKED;
         }
         session.unblocked();
-        if (!way.hasRoomInTurn()) {
+        if (!target.hasRoomInCycle()) {
             return Result.WAITS;
         }
-        final RecordRef ref = answer.record();
+        final RecordRef ref = response.record();
         if (journal.read(ref.generation(), ref.position(), ref.locator(), record)) {
-            return lastRecord(answer, record.bytes());
+            return lastRecord(response, record.bytes());
         }
-        final OlderRecord fetched = older.find(session, ref);
+        final OlderRecord fetched = olderRecords.find(session, ref);
         if (fetched == null) {
             return Result.WAITS;
         }
         if (!fetched.isFound()) {
             final long positionGone = ref.position();
             final Verdict refusal = fetched.refusal();
-            fetched.seen(session);
-            answer.refreshLastRecord(fences);
+            fetched.release(session);
+            response.refreshLastRecord(fences);
             if (ref.position() != positionGone) {
                 // Retention may have removed it after a newer write. The newer record is an equally valid response.
                 return Result.WAITS;
             }
-            answer.requestRefused(refusal, answer.correlationId(), answer.templateId());
-            return refusals.onAnswer(session, answer, durablePosition);
+            response.requestRefused(refusal, response.correlationId(), response.templateId());
+            return refusals.onAnswer(session, response, durablePosition);
         }
-        final Result result = lastRecord(answer, fetched.payload());
+        final Result result = lastRecord(response, fetched.payload());
         if (result == Result.SENT) {
             // Not earlier: if the slot were reused, this session would have to wait for the disk again.
-            fetched.seen(session);
+            fetched.release(session);
         }
         return result;
     }
 
-    private Result lastRecord(final Answer answer, final DirectBuffer payload) {
-        final RecordRef ref = answer.record();
+    private Result lastRecord(final Answer response, final DirectBuffer payload) {
+        final RecordRef ref = response.record();
         lastRecord
                 .wrapAndApplyHeader(fixed, 0, header)
-                .correlationId(answer.correlationId())
-                .token(answer.token())
-                .sequence(answer.sequence())
+                .correlationId(response.correlationId())
+                .token(response.token())
+                .sequence(response.sequence())
                 .generation(ref.generation())
                 .position(ref.position())
-                .handle(answer.handle())
-                .payloadCrc(answer.crc() & 0xFFFF_FFFFL);
+                .handle(response.handle())
+                .payloadCrc(response.crc() & 0xFFFF_FFFFL);
         fixed.putInt(
                 FIXED_LENGTH - PayloadEncodingEncoder.varDataEncodingOffset(),
                 payload.capacity(),
                 LastRecordEncoder.BYTE_ORDER);
-        final ExclusivePublication publication = way.publication();
+        final ExclusivePublication publication = target.publication();
         final long position = publication.offer(fixed, 0, FIXED_LENGTH, payload, 0, payload.capacity());
-        way.sent(payload.capacity());
+        target.sent(payload.capacity());
         return position < 0 ? Result.BLOCKED : Result.SENT;
     }
 
-    private Result opened(final Answer answer) {
-        final ExclusivePublication publication = way.publication();
+    private Result opened(final Answer response) {
+        final ExclusivePublication publication = target.publication();
         if (publication.tryClaim(WireLimits.HEADER_LENGTH + OpenedEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         opened.wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
-                .correlationId(answer.correlationId())
-                .token(answer.token())
-                .sequenceLast(answer.sequenceLast())
-                .lastToken(answer.lastToken())
-                .lastSequence(answer.sequence())
-                .lastGeneration(answer.record().generation())
-                .lastPosition(answer.record().position())
-                .handle(answer.handle())
-                .runningCrc(answer.crc() & 0xFFFF_FFFFL);
+                .correlationId(response.correlationId())
+                .token(response.token())
+                .sequenceLast(response.sequenceLast())
+                .lastToken(response.lastToken())
+                .lastSequence(response.sequence())
+                .lastGeneration(response.record().generation())
+                .lastPosition(response.record().position())
+                .handle(response.handle())
+                .runningCrc(response.crc() & 0xFFFF_FFFFL);
         claim.commit();
         return Result.SENT;
     }
 
-    private Result welcome(final Session session, final Answer answer) {
-        final ExclusivePublication publication = way.publication();
+    private Result welcome(final Session session, final Answer response) {
+        final ExclusivePublication publication = target.publication();
         if (publication.tryClaim(WireLimits.HEADER_LENGTH + WelcomeEncoder.BLOCK_LENGTH, claim) < 0) {
             return Result.BLOCKED;
         }
         welcome.wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
-                .correlationId(answer.correlationId())
+                .correlationId(response.correlationId())
                 .session(session.number())
-                .journalId(facts.journalId())
-                .generation(facts.generation())
-                .payloadLengthMax(facts.payloadLengthMax())
-                .answersPendingMax(facts.answersPendingMax())
+                .journalId(info.journalId())
+                .generation(info.generation())
+                .payloadLengthMax(info.payloadLengthMax())
+                .answersPendingMax(info.answersPendingMax())
                 .protocolVersion(session.protocolVersion());
         claim.commit();
         return Result.SENT;

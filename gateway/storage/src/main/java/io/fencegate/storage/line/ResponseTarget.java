@@ -5,7 +5,7 @@ import io.aeron.ExclusivePublication;
 /** The session to which the publishers are sending responses. Event loop only. */
 final class ResponseTarget {
     /** The payload bytes that one client is sent in one duty cycle, after which its other reads wait for the next. */
-    static final int PAYLOAD_PER_TURN = 16 << 10;
+    static final int PAYLOAD_PER_CYCLE = 16 << 10;
 
     private ExclusivePublication publication;
     private int payloadSent;
@@ -13,7 +13,7 @@ final class ResponseTarget {
     private boolean isIpc;
 
     /** Switches to another client's publication. */
-    void to(final ExclusivePublication publication) {
+    void select(final ExclusivePublication publication) {
         this.publication = publication;
         payloadSent = 0;
     }
@@ -42,8 +42,8 @@ final class ResponseTarget {
     }
 
     /** Returns whether another record may be copied for the current client in this duty cycle. */
-    boolean hasRoomInTurn() {
-        return payloadSent < PAYLOAD_PER_TURN;
+    boolean hasRoomInCycle() {
+        return payloadSent < PAYLOAD_PER_CYCLE;
     }
 
     ExclusivePublication publication() {

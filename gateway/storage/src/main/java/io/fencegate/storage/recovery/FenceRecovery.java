@@ -18,7 +18,7 @@ public final class FenceRecovery implements RecoveryHandler {
     private final OffHeapFenceTable fences;
     private final String directory;
     private final boolean hasKey;
-    private final Runnable begun;
+    private final Runnable onStarted;
 
     /**
      * Creates the handler.
@@ -26,19 +26,19 @@ public final class FenceRecovery implements RecoveryHandler {
      * @param fences an empty table
      * @param directory the journal directory, for error messages
      * @param hasKey whether sealed fences are allowed: the gateway has a seal key, or an external issuer
-     * @param begun runs once the journal is locked, before anything is read
+     * @param onStarted runs once the journal is locked, before anything is read
      */
     public FenceRecovery(
-            final OffHeapFenceTable fences, final String directory, final boolean hasKey, final Runnable begun) {
+            final OffHeapFenceTable fences, final String directory, final boolean hasKey, final Runnable onStarted) {
         this.fences = fences;
         this.directory = directory;
         this.hasKey = hasKey;
-        this.begun = begun;
+        this.onStarted = onStarted;
     }
 
     @Override
     public void onRecovering() {
-        begun.run();
+        onStarted.run();
     }
 
     @Override

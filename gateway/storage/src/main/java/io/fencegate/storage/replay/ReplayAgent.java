@@ -35,7 +35,7 @@ public final class ReplayAgent implements Agent {
     private final ReplaySource source;
     private final Handover handover;
     private final ResourceInquiry inquiry;
-    private final OlderRecords older;
+    private final OlderRecords olderRecords;
     private final GatewayCounters counters;
     private final NanoClock clock;
     private volatile boolean hasClients;
@@ -47,14 +47,14 @@ public final class ReplayAgent implements Agent {
             final ReplaySource source,
             final Handover handover,
             final ResourceInquiry inquiry,
-            final OlderRecords older,
+            final OlderRecords olderRecords,
             final GatewayCounters counters,
             final NanoClock clock) {
         this.source = source;
-        onFailure = source::tell;
+        onFailure = source::report;
         this.handover = handover;
         this.inquiry = inquiry;
-        this.older = older;
+        this.olderRecords = olderRecords;
         this.counters = counters;
         this.clock = clock;
     }
@@ -66,7 +66,7 @@ public final class ReplayAgent implements Agent {
 
     /** Returns whether a client is connected or waiting, or the event loop has requested a record. Any thread. */
     public boolean hasWork() {
-        return hasClients || handover.hasAdmitted() || older.isAnyWanted();
+        return hasClients || handover.hasAdmitted() || olderRecords.isAnyWanted();
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class ReplayAgent implements Agent {
             Background.wake();
         }
         final long nowNs = clock.nanoTime();
-        source.tend(nowNs);
+        source.closeRemoved(nowNs);
         final int work = fetch() + admitClient() + serveClients(nowNs);
         isBusy = work > 0;
         hasClients = !clients.isEmpty();
@@ -96,7 +96,7 @@ public final class ReplayAgent implements Agent {
     }
 
     private int fetch() {
-        return older.fetch(source.stored(), onFailure);
+        return olderRecords.fetch(source.stored(), onFailure);
     }
 
     private int admitClient() {
@@ -117,7 +117,7 @@ public final class ReplayAgent implements Agent {
         while (i < clients.size()) {
             final ReplayClient client = clients.get(i);
             // Sessions wait for these fetches, so run them after each client.
-            work += client.work(nowNs) + fetch();
+            work += client.doWork(nowNs) + fetch();
             Background.rest();
             final SessionEnd due = client.endDue(nowNs);
             if (due == null) {

@@ -33,16 +33,16 @@ import org.agrona.DirectBuffer;
  */
 final class ReplayClient implements AutoCloseable {
     /** The most journal records that one duty cycle reads for one client, whether or not they match. */
-    static final int RECORDS_PER_TURN = 64;
+    static final int RECORDS_PER_CYCLE = 64;
 
     /** The interval between lookups while a client follows a resource that has no record yet. */
-    private static final long ASK_INTERVAL_NS = 100_000_000L;
+    private static final long LOOKUP_INTERVAL_NS = 100_000_000L;
 
     /** A durable record that stays unreadable for this long is damaged. A new file may be noticed a second late. */
     private static final long MISSING_NS = 3_000_000_000L;
 
     /** The interval between checks that retention has not removed the segment being read. */
-    private static final long KEPT_INTERVAL_NS = 10_000_000_000L;
+    private static final long RETENTION_CHECK_INTERVAL_NS = 10_000_000_000L;
 
     private final RecordHandler records = this::onRecord;
     private final ReplayRequest request = new ReplayRequest();
@@ -66,17 +66,17 @@ final class ReplayClient implements AutoCloseable {
     private long readPosition;
     private long positionLeast;
     private long positionEnd;
-    private long askedNs;
+    private long lookupNs;
     private long missingSinceNs;
-    private long keptNs;
+    private long retentionCheckedNs;
     private boolean isMissing;
-    private boolean hasAsked;
-    private boolean isAsking;
+    private boolean hasLookedUp;
+    private boolean isLookupPending;
     private boolean isGapPossible;
     private Verdict verdict;
     private long positionFirst;
     private long positionGone;
-    private boolean isEndSaid;
+    private boolean isEndPublished;
 
     /** The steps of a replay. */
     private enum State {
@@ -112,47 +112,47 @@ final class ReplayClient implements AutoCloseable {
     }
 
     /** Runs one duty cycle, and returns the work count. */
-    int work(final long nowNs) {
+    int doWork(final long nowNs) {
         if (!source.isServing()) {
             end(Verdict.RECOVERING, 0);
         }
         final int work = requests.poll(1);
         try {
-            letGoOfRemoved(nowNs);
-            return work + go(nowNs);
+            closeRemoved(nowNs);
+            return work + advance(nowNs);
         } catch (final JournalTrimmedException removed) {
             onTrimmed(removed.positionFirst());
         } catch (final JournalCorruptException damaged) {
-            source.tell(damaged);
+            source.report(damaged);
             end(Verdict.CORRUPT_PAYLOAD, 0);
         } catch (final JournalForeignException | UncheckedIOException unreadable) {
-            source.tell(unreadable);
+            source.report(unreadable);
             end(Verdict.OVERLOADED, 0);
         }
         return 1;
     }
 
     /** A reader may begin before the requested position, to learn names. Losing that part loses no requested record. */
-    private void onTrimmed(final long historyBegin) {
-        if (state == State.READING && historyBegin <= positionLeast && reader.position() < positionLeast) {
+    private void onTrimmed(final long historyStart) {
+        if (state == State.READING && historyStart <= positionLeast && reader.position() < positionLeast) {
             state = State.LOOKING_UP;
         } else {
-            end(Verdict.TRIMMED, historyBegin);
+            end(Verdict.TRIMMED, historyStart);
         }
     }
 
     /** Closes files that retention has removed, so that a slow client cannot keep their disk space in use. */
-    private void letGoOfRemoved(final long nowNs) {
+    private void closeRemoved(final long nowNs) {
         if (state == State.ENDING) {
             CloseHelper.close(reader);
             reader = null;
-        } else if (state == State.READING && reader.position() < positionEnd && nowNs - keptNs >= KEPT_INTERVAL_NS) {
-            keptNs = nowNs;
+        } else if (state == State.READING && reader.position() < positionEnd && nowNs - retentionCheckedNs >= RETENTION_CHECK_INTERVAL_NS) {
+            retentionCheckedNs = nowNs;
             reader.checkKept();
         }
     }
 
-    private int go(final long nowNs) {
+    private int advance(final long nowNs) {
         if (!isFlushed(nowNs)) {
             return 0;
         }
@@ -160,11 +160,11 @@ final class ReplayClient implements AutoCloseable {
             case REQUEST_AWAITED:
                 return 0;
             case LOOKING_UP:
-                return seek(nowNs);
+                return lookUp(nowNs);
             case READING:
                 return read(nowNs);
             case ENDING:
-                return sayEnd();
+                return publishEnd();
             default:
                 throw new IllegalStateException("state=" + state);
         }
@@ -205,21 +205,21 @@ final class ReplayClient implements AutoCloseable {
         return Action.CONTINUE;
     }
 
-    private int seek(final long nowNs) {
-        if (!isAsking) {
-            final boolean isDue = !hasAsked || nowNs - askedNs >= ASK_INTERVAL_NS;
+    private int lookUp(final long nowNs) {
+        if (!isLookupPending) {
+            final boolean isDue = !hasLookedUp || nowNs - lookupNs >= LOOKUP_INTERVAL_NS;
             if (!isDue || !source.mayOpen(nowNs) || !inquiry.ask(request.name(), request.nameLength())) {
                 return 0;
             }
-            isAsking = true;
-            hasAsked = true;
-            askedNs = nowNs;
+            isLookupPending = true;
+            hasLookedUp = true;
+            lookupNs = nowNs;
             return 1;
         }
         if (!inquiry.isAnswered()) {
             return 0;
         }
-        isAsking = false;
+        isLookupPending = false;
         try {
             onResource(inquiry.last(), nowNs);
         } finally {
@@ -249,18 +249,18 @@ final class ReplayClient implements AutoCloseable {
         final long positionLast = last.position() == 0 ? positionKnown : last.position();
         positionEnd = request.isFollowing() ? Long.MAX_VALUE : positionLast;
         open(positionLeast, nowNs);
-        final long historyBegin = reader.positionFirst();
-        final boolean isDeletionTrimmed = last.isDeletion() && last.position() < historyBegin;
+        final long historyStart = reader.positionFirst();
+        final boolean isDeletionTrimmed = last.isDeletion() && last.position() < historyStart;
         final boolean isFromOldest = positionLeast == 0 && !request.hasFirst();
         verdictAtEnd = last.position() == 0 || isDeletionTrimmed && isFromOldest ? absence : Verdict.FOUND;
-        if (last.position() < historyBegin && last.position() > 0 && !last.isDeletion()) {
-            beginWithLast(last, nowNs);
-        } else if (positionLeast > 0 && positionLeast < historyBegin) {
-            end(Verdict.TRIMMED, historyBegin);
+        if (last.position() < historyStart && last.position() > 0 && !last.isDeletion()) {
+            startWithLast(last, nowNs);
+        } else if (positionLeast > 0 && positionLeast < historyStart) {
+            end(Verdict.TRIMMED, historyStart);
         } else {
             final boolean isAfterLast =
-                    last.position() > 0 && !request.isWanted(inquiry.lastToken(), inquiry.lastSequence());
-            isGapPossible = positionLeast == 0 && request.hasFirst() && historyBegin > 1 && !isAfterLast;
+                    last.position() > 0 && !request.isInRange(inquiry.lastToken(), inquiry.lastSequence());
+            isGapPossible = positionLeast == 0 && request.hasFirst() && historyStart > 1 && !isAfterLast;
             state = State.READING;
         }
     }
@@ -269,10 +269,10 @@ final class ReplayClient implements AutoCloseable {
      * Sends the resource's last record, which retention has kept apart from the removed history, and continues at the
      * journal's end.
      */
-    private void beginWithLast(final RecordRef last, final long nowNs) {
+    private void startWithLast(final RecordRef last, final long nowNs) {
         final long token = inquiry.lastToken();
         final long sequence = inquiry.lastSequence();
-        if (positionLeast <= last.position() && request.isWanted(token, sequence)) {
+        if (positionLeast <= last.position() && request.isInRange(token, sequence)) {
             final boolean isAny = positionLeast == 0 && !request.hasFirst();
             if (!isAny && positionLeast != last.position() && !request.isFirst(token, sequence)) {
                 end(Verdict.TRIMMED, reader.positionFirst());
@@ -312,7 +312,7 @@ final class ReplayClient implements AutoCloseable {
 
     private int read(final long nowNs) {
         int count = 0;
-        while (count < RECORDS_PER_TURN && state == State.READING && isFlushed(nowNs)) {
+        while (count < RECORDS_PER_CYCLE && state == State.READING && isFlushed(nowNs)) {
             if (reader.position() >= positionEnd) {
                 end(isGapPossible ? Verdict.TRIMMED : verdictAtEnd, isGapPossible ? reader.positionFirst() : 0);
             } else if (reportsProgress(nowNs)) {
@@ -321,7 +321,7 @@ final class ReplayClient implements AutoCloseable {
                 isMissing = false;
                 break;
             } else if (reader.poll(records, 1) == 0) {
-                missed(nowNs);
+                onMissing(nowNs);
                 break;
             }
             isMissing = false;
@@ -337,7 +337,7 @@ final class ReplayClient implements AutoCloseable {
     }
 
     /** Notes that a durable record could not be read. It either appears shortly, or the journal is damaged. */
-    private void missed(final long nowNs) {
+    private void onMissing(final long nowNs) {
         if (!isMissing) {
             isMissing = true;
             missingSinceNs = nowNs;
@@ -348,7 +348,7 @@ final class ReplayClient implements AutoCloseable {
 
     private void onRecord(final RecordView record) {
         verdictAtEnd = Verdict.FOUND;
-        if (!request.isWanted(record.token(), record.sequence())) {
+        if (!request.isInRange(record.token(), record.sequence())) {
             isGapPossible = false;
         } else if (isGapPossible && !request.isFirst(record.token(), record.sequence())) {
             end(Verdict.TRIMMED, reader.positionFirst());
@@ -358,21 +358,21 @@ final class ReplayClient implements AutoCloseable {
         }
     }
 
-    private void end(final Verdict reason, final long historyBegin) {
+    private void end(final Verdict reason, final long historyStart) {
         if (state != State.ENDING) {
-            letInquiryGo();
+            abandonInquiry();
             state = State.ENDING;
             verdict = reason;
-            positionFirst = historyBegin;
+            positionFirst = historyStart;
         }
     }
 
-    private int sayEnd() {
-        if (isEndSaid) {
+    private int publishEnd() {
+        if (isEndPublished) {
             channel.session().leave(SessionEnd.REPLAYED);
             return 0;
         }
-        isEndSaid = true;
+        isEndPublished = true;
         publisher.putEnded(verdict, positionFirst);
         return 1;
     }
@@ -402,16 +402,16 @@ final class ReplayClient implements AutoCloseable {
     }
 
     /** All replays share one lookup, so one that no longer needs the result must release it. */
-    private void letInquiryGo() {
-        if (isAsking) {
-            isAsking = false;
+    private void abandonInquiry() {
+        if (isLookupPending) {
+            isLookupPending = false;
             inquiry.abandon();
         }
     }
 
     @Override
     public void close() {
-        letInquiryGo();
+        abandonInquiry();
         CloseHelper.close(reader);
     }
 }

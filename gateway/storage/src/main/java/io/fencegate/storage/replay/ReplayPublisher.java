@@ -24,22 +24,22 @@ final class ReplayPublisher {
     private final ReplayedRecordEncoder replayed = new ReplayedRecordEncoder();
     private final ReplayProgressEncoder progress = new ReplayProgressEncoder();
     private final ReplayEndedEncoder ended = new ReplayEndedEncoder();
-    private final AnswerKeeper keeper;
+    private final AnswerKeeper pending;
     private final UnsafeBuffer message;
 
     ReplayPublisher(final ExclusivePublication publication) {
-        keeper = new AnswerKeeper(publication, WireLimits.MESSAGE_LENGTH_MAX);
-        message = keeper.message();
+        pending = new AnswerKeeper(publication, WireLimits.MESSAGE_LENGTH_MAX);
+        message = pending.message();
     }
 
     /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
     boolean flush() {
-        return keeper.flush();
+        return pending.flush();
     }
 
     void putBegun(final long journalId, final long generation) {
         begun.wrapAndApplyHeader(message, 0, header).journalId(journalId).generation(generation);
-        keeper.put(begun.encodedLength());
+        pending.put(begun.encodedLength());
     }
 
     void putRecord(final RecordView record) {
@@ -52,7 +52,7 @@ final class ReplayPublisher {
                 .timestampNs(record.timestampNs())
                 .payloadCrc(Integer.toUnsignedLong(record.payloadCrc()))
                 .putPayload(payload, 0, payload.capacity());
-        keeper.put(replayed.encodedLength());
+        pending.put(replayed.encodedLength());
     }
 
     void putProgress(final long position, final long positionEnd, final long generationTrimmed) {
@@ -60,13 +60,13 @@ final class ReplayPublisher {
                 .position(position)
                 .positionEnd(positionEnd)
                 .generationTrimmed(generationTrimmed);
-        keeper.put(progress.encodedLength());
+        pending.put(progress.encodedLength());
     }
 
     void putEnded(final Verdict verdict, final long positionFirst) {
         ended.wrapAndApplyHeader(message, 0, header)
                 .positionFirst(positionFirst)
                 .verdict((short) verdict.code());
-        keeper.put(ended.encodedLength());
+        pending.put(ended.encodedLength());
     }
 }

@@ -51,9 +51,9 @@ final class ReplayRequest {
         token = replay.token();
         sequence = replay.sequence();
         mode = replay.following();
-        final boolean isBegin = token == 0 && sequence == 0 || token > 0 && sequence > 0;
+        final boolean isStartValid = token == 0 && sequence == 0 || token > 0 && sequence > 0;
         if (position < 0
-                || !isBegin
+                || !isStartValid
                 || mode > ReplayModes.FOLLOWING_WITH_PROGRESS
                 || replay.resourceLength() != nameLength) {
             return false;
@@ -63,7 +63,7 @@ final class ReplayRequest {
     }
 
     /** Returns whether a record is at or after the requested token and sequence. */
-    boolean isWanted(final long recordToken, final long recordSequence) {
+    boolean isInRange(final long recordToken, final long recordSequence) {
         return recordToken > token || recordToken == token && recordSequence >= sequence;
     }
 

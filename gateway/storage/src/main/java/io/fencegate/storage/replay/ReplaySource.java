@@ -32,9 +32,9 @@ public final class ReplaySource implements AutoCloseable {
     static final long OPEN_INTERVAL_NS = 50_000_000L;
 
     /** The interval at which files that retention has removed are closed. */
-    private static final long TEND_INTERVAL_NS = 10_000_000_000L;
+    private static final long CLOSE_REMOVED_INTERVAL_NS = 10_000_000_000L;
 
-    private static final int TOLD_MAX = 100;
+    private static final int LOGGED_MAX = 100;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(ReplaySource.class);
 
@@ -45,8 +45,8 @@ public final class ReplaySource implements AutoCloseable {
     private final StoredRecords stored;
     private Partition partition = Partition.WHOLE;
     private long openedNs;
-    private long tendedNs;
-    private final Set<String> told = new HashSet<>();
+    private long removedClosedNs;
+    private final Set<String> logged = new HashSet<>();
 
     /** Creates a single gateway's source, which sends records once they are durable at the given level. */
     public ReplaySource(
@@ -77,7 +77,7 @@ public final class ReplaySource implements AutoCloseable {
         this.bounds = bounds;
         stored = journal.openStored();
         openedNs = nowNs - OPEN_INTERVAL_NS;
-        tendedNs = nowNs;
+        removedClosedNs = nowNs;
     }
 
     /** Returns the last position that may be sent. */
@@ -86,7 +86,7 @@ public final class ReplaySource implements AutoCloseable {
     }
 
     /** Restricts replays to one partition's names, and returns this. Call it before the replay agent starts. */
-    public ReplaySource of(final Partition only) {
+    public ReplaySource restrictTo(final Partition only) {
         partition = only;
         return this;
     }
@@ -100,9 +100,9 @@ public final class ReplaySource implements AutoCloseable {
     }
 
     /** Periodically closes the files that retention has removed, to free their disk space. */
-    void tend(final long nowNs) {
-        if (nowNs - tendedNs >= TEND_INTERVAL_NS) {
-            tendedNs = nowNs;
+    void closeRemoved(final long nowNs) {
+        if (nowNs - removedClosedNs >= CLOSE_REMOVED_INTERVAL_NS) {
+            removedClosedNs = nowNs;
             stored.closeRemoved();
         }
     }
@@ -135,12 +135,12 @@ public final class ReplaySource implements AutoCloseable {
     }
 
     /**
-     * Reports an unreadable record to the error log. The first {@value #TOLD_MAX} distinct messages are also logged,
+     * Reports an unreadable record to the error log. The first {@value #LOGGED_MAX} distinct messages are also logged,
      * once each.
      */
-    void tell(final RuntimeException cause) {
+    void report(final RuntimeException cause) {
         errors.onError(cause);
-        if (told.size() < TOLD_MAX && told.add(String.valueOf(cause.getMessage()))) {
+        if (logged.size() < LOGGED_MAX && logged.add(String.valueOf(cause.getMessage()))) {
             LOGGER.error(
                     "cannot read a record for a client; the gateway continues to serve: directory={}",
                     directory,

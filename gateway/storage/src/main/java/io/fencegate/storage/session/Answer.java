@@ -35,14 +35,14 @@ public final class Answer {
 
     /** Makes this the response to a hello. It waits for nothing. */
     public void welcome(final long correlationId) {
-        begin(AnswerKind.WELCOME, Verdict.ACCEPTED);
+        reset(AnswerKind.WELCOME, Verdict.ACCEPTED);
         this.correlationId = correlationId;
     }
 
     /** Makes this the response to an open. It waits until the fence log is synced up to {@code fenceOffset}. */
     public void open(
             final long correlationId, final int handle, final long token, final long clientId, final long fenceOffset) {
-        begin(AnswerKind.OPENED, Verdict.OPENED);
+        reset(AnswerKind.OPENED, Verdict.OPENED);
         this.correlationId = correlationId;
         this.handle = handle;
         this.token = token;
@@ -52,7 +52,7 @@ public final class Answer {
 
     /** Makes this the refusal of an open. It waits for nothing. */
     public void openRefused(final Verdict verdict, final long correlationId, final long token) {
-        begin(AnswerKind.OPEN_REFUSED, verdict);
+        reset(AnswerKind.OPEN_REFUSED, verdict);
         this.correlationId = correlationId;
         this.token = token;
     }
@@ -75,7 +75,7 @@ public final class Answer {
      */
     public void writeAccepted(
             final Verdict verdict, final int handle, final long token, final long sequence, final long position) {
-        begin(AnswerKind.WRITE_ACCEPTED, verdict);
+        reset(AnswerKind.WRITE_ACCEPTED, verdict);
         this.handle = handle;
         this.token = token;
         this.sequence = sequence;
@@ -84,7 +84,7 @@ public final class Answer {
 
     /** Makes this the refusal of a write. It waits for nothing. */
     public void writeRefused(final Verdict verdict, final int handle, final long token, final long sequence) {
-        begin(AnswerKind.WRITE_REFUSED, verdict);
+        reset(AnswerKind.WRITE_REFUSED, verdict);
         this.handle = handle;
         this.token = token;
         this.sequence = sequence;
@@ -109,7 +109,7 @@ public final class Answer {
      */
     public void lastRecord(final long correlationId, final int templateId, final FenceTable fences, final int handle) {
         final boolean hasRecord = fences.hasRecord(handle);
-        begin(
+        reset(
                 hasRecord ? AnswerKind.LAST_RECORD : AnswerKind.REQUEST_REFUSED,
                 hasRecord ? Verdict.FOUND : Verdict.NO_RECORD);
         incarnation = fences.incarnation(handle);
@@ -149,7 +149,7 @@ public final class Answer {
      * @param templateId the request's template ID, or {@link #NO_TEMPLATE} if it was not read
      */
     public void requestRefused(final Verdict verdict, final long correlationId, final int templateId) {
-        begin(AnswerKind.REQUEST_REFUSED, verdict);
+        reset(AnswerKind.REQUEST_REFUSED, verdict);
         this.correlationId = correlationId;
         this.templateId = templateId;
     }
@@ -159,7 +159,7 @@ public final class Answer {
     }
 
     /** Copies the resource's current state into an {@code OPENED}. */
-    void tellState(final FenceTable fences) {
+    void copyState(final FenceTable fences) {
         sequenceLast = fences.sequenceLast(handle);
         crc = fences.runningCrc(handle);
         lastToken = fences.lastToken(handle);
@@ -251,7 +251,7 @@ public final class Answer {
         return record;
     }
 
-    private void begin(final AnswerKind kind, final Verdict verdict) {
+    private void reset(final AnswerKind kind, final Verdict verdict) {
         this.kind = kind;
         this.verdict = verdict;
         record.set(0, 0, 0);

@@ -21,17 +21,17 @@ public final class FenceProof {
     }
 
     /** Completes the refusal of an open on its arrival. {@code handle} may be {@link FenceTable#NO_HANDLE}. */
-    public void tell(final int handle, final OpenRequest open, final Answer refusal) {
+    public void addTo(final int handle, final OpenRequest open, final Answer refusal) {
         final long floor = fences.tokenLeast(handle);
         if (handle != FenceTable.NO_HANDLE && fences.token(handle) == floor) {
-            tell(handle, refusal);
+            addTo(handle, refusal);
         } else {
             refusal.fencedBy(floor, 0, sealer.proof(floor, 0, open.nameBuffer(), open.nameOffset(), open.nameLength()));
         }
     }
 
     /** Completes the refusal of an open with the resource's fence. */
-    public void tell(final int handle, final Answer refusal) {
+    public void addTo(final int handle, final Answer refusal) {
         final long token = fences.token(handle);
         final long clientId = fences.clientId(handle);
         final int length = fences.copyName(handle, name, 0);

@@ -29,14 +29,14 @@ public final class LoginAttempt {
         /** The client has to prove that it knows its secret, or to acknowledge the server's signature. */
         CHALLENGED,
         /** The login has succeeded. */
-        LET_IN,
+        AUTHENTICATED,
         /** The login has failed, and cannot be retried on this connection. */
         REFUSED
     }
 
     private final Credentials credentials;
     private State state = State.AWAITED;
-    private boolean isTold;
+    private boolean hasRefusedOther;
     private byte[] signature;
     private LoginCheck check;
     private NamePrefix prefix;
@@ -59,10 +59,10 @@ public final class LoginAttempt {
         if (state != State.AWAITED || hello == null || !hello.principal().isNamed()) {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
-        final CredentialBook book = credentials.book();
+        final CredentialBook principals = credentials.book();
         claimed = hello.principal();
-        prefix = book.prefix(hello.principal());
-        check = LoginCheck.of(LoginPlace.GATEWAY, hello, book, nonce);
+        prefix = principals.prefix(hello.principal());
+        check = LoginCheck.of(LoginPlace.GATEWAY, hello, principals, nonce);
         state = State.CHALLENGED;
         return null;
     }
@@ -78,7 +78,7 @@ public final class LoginAttempt {
             return refuse(Verdict.WRONG_CREDENTIALS);
         }
         signature = signature == null ? check.signature() : null;
-        state = signature == null ? State.LET_IN : State.CHALLENGED;
+        state = signature == null ? State.AUTHENTICATED : State.CHALLENGED;
         return null;
     }
 
@@ -86,8 +86,8 @@ public final class LoginAttempt {
      * Refuses any other request with {@code LOGIN_REQUIRED}. The client may still log in if this was its first message.
      */
     public Verdict onOther() {
-        if (state == State.AWAITED && !isTold) {
-            isTold = true;
+        if (state == State.AWAITED && !hasRefusedOther) {
+            hasRefusedOther = true;
             return Verdict.LOGIN_REQUIRED;
         }
         return refuse(Verdict.LOGIN_REQUIRED);
@@ -114,7 +114,7 @@ public final class LoginAttempt {
 
     /** Returns the principal, which is {@link Principal#ANONYMOUS} until the login has succeeded. */
     public Principal principal() {
-        return state == State.LET_IN ? claimed : Principal.ANONYMOUS;
+        return state == State.AUTHENTICATED ? claimed : Principal.ANONYMOUS;
     }
 
     /** Returns the server signature that the client has yet to acknowledge, or null. */

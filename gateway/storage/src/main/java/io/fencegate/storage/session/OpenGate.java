@@ -14,7 +14,7 @@ public final class OpenGate implements Outlet {
     private final FenceTable fences;
     private final FenceProof proof;
     private final Outlet next;
-    private final Decided decided;
+    private final Decided listener;
     private final RecordRef last = new RecordRef();
 
     /** Receives the final verdicts of opens, on the event loop. */
@@ -25,54 +25,54 @@ public final class OpenGate implements Outlet {
          *
          * @param handle the resource's handle, or {@link FenceTable#NO_HANDLE} if its fence has been reclaimed
          */
-        void onOpenDecided(Session session, Answer answer, int handle);
+        void onOpenDecided(Session session, Answer response, int handle);
     }
 
     /** Creates a gate in front of the sink {@code next}. */
-    public OpenGate(final FenceTable fences, final FenceProof proof, final Outlet next, final Decided decided) {
+    public OpenGate(final FenceTable fences, final FenceProof proof, final Outlet next, final Decided listener) {
         this.fences = fences;
         this.proof = proof;
         this.next = next;
-        this.decided = decided;
+        this.listener = listener;
     }
 
     @Override
-    public Result onAnswer(final Session session, final Answer answer, final long durablePosition) {
-        if (answer.kind() != AnswerKind.OPENED) {
-            return next.onAnswer(session, answer, durablePosition);
+    public Result onAnswer(final Session session, final Answer response, final long durablePosition) {
+        if (response.kind() != AnswerKind.OPENED) {
+            return next.onAnswer(session, response, durablePosition);
         }
-        final int handle = answer.handle();
-        if (!answer.isOf(fences)) {
+        final int handle = response.handle();
+        if (!response.isOf(fences)) {
             // Overtaken, and the overtaking fence has been reclaimed. The name is gone, so there is no proof.
-            answer.openRefused(Verdict.STALE_TOKEN, answer.correlationId(), answer.token());
-            answer.fencedBy(fences.reclaimedToken(), 0, 0);
-            decided.onOpenDecided(session, answer, FenceTable.NO_HANDLE);
-            return next.onAnswer(session, answer, durablePosition);
+            response.openRefused(Verdict.STALE_TOKEN, response.correlationId(), response.token());
+            response.fencedBy(fences.reclaimedToken(), 0, 0);
+            listener.onOpenDecided(session, response, FenceTable.NO_HANDLE);
+            return next.onAnswer(session, response, durablePosition);
         }
 
-        final Verdict verdict = fences.opened(handle, answer.token(), answer.clientId(), session.number());
+        final Verdict verdict = fences.opened(handle, response.token(), response.clientId(), session.number());
         if (verdict != Verdict.OPENED) {
             // Refuse at once: the refusal reports no record, so it need not wait for the new owner's writes.
-            answer.openRefused(verdict, answer.correlationId(), answer.token());
-            proof.tell(handle, answer);
-            decided.onOpenDecided(session, answer, handle);
-            return next.onAnswer(session, answer, durablePosition);
+            response.openRefused(verdict, response.correlationId(), response.token());
+            proof.addTo(handle, response);
+            listener.onOpenDecided(session, response, handle);
+            return next.onAnswer(session, response, durablePosition);
         }
         fences.lastRecord(handle, last);
         if (last.position() > durablePosition) {
             fences.suspend(handle, session.number());
             return Result.WAITS;
         }
-        return tellOpened(session, answer, durablePosition);
+        return sendOpened(session, response, durablePosition);
     }
 
-    private Result tellOpened(final Session session, final Answer open, final long durablePosition) {
-        open.tellState(fences);
+    private Result sendOpened(final Session session, final Answer open, final long durablePosition) {
+        open.copyState(fences);
         final Result result = next.onAnswer(session, open, durablePosition);
         if (result != Result.SENT) {
             fences.suspend(open.handle(), session.number());
         } else {
-            decided.onOpenDecided(session, open, open.handle());
+            listener.onOpenDecided(session, open, open.handle());
         }
         return result;
     }

@@ -16,8 +16,8 @@ public interface Outlet {
     /**
      * Offers a session's oldest pending response. Unless the result is {@code SENT}, it is offered again later.
      *
-     * @param answer the response; the sink may turn that of an open or a read into a refusal
+     * @param response the response; the sink may turn that of an open or a read into a refusal
      * @param durablePosition the journal position that is durable at the gateway's level
      */
-    Result onAnswer(Session session, Answer answer, long durablePosition);
+    Result onAnswer(Session session, Answer response, long durablePosition);
 }

@@ -48,13 +48,13 @@ public final class RefusalLimit {
      * @param nowNs the time of a monotonic clock
      */
     public boolean tryJournal(final int handle, final long nowNs) {
-        beginSecond(nowNs / NANOS_PER_SECOND & 0xFFFF_FFFFL);
+        startSecond(nowNs / NANOS_PER_SECOND & 0xFFFF_FFFFL);
         final long state = state(handle);
         final long count = state >>> Integer.SIZE == second ? state >>> OMITTED_BITS & COUNT_MAX : 0;
         final long omitted = state & OMITTED_MAX;
         final boolean isAllowed = count < perSecond && countOfAll < RESOURCES_PER_SECOND * perSecond;
         countOfAll += isAllowed ? 1 : 0;
-        remember(
+        store(
                 handle,
                 second << Integer.SIZE
                         | (isAllowed ? count + 1 : count) << OMITTED_BITS
@@ -62,7 +62,7 @@ public final class RefusalLimit {
         return isAllowed;
     }
 
-    private void beginSecond(final long now) {
+    private void startSecond(final long now) {
         if (now != second) {
             second = now;
             countOfAll = 0;
@@ -73,14 +73,14 @@ public final class RefusalLimit {
     public void omit(final int handle) {
         final long state = state(handle);
         if ((state & OMITTED_MAX) < OMITTED_MAX) {
-            remember(handle, state + 1);
+            store(handle, state + 1);
         }
     }
 
     /** Returns and resets a resource's count of omitted refusals, which saturates at 1,048,575. */
     public int takeOmitted(final int handle) {
         final long state = state(handle);
-        remember(handle, state & ~(long) OMITTED_MAX);
+        store(handle, state & ~(long) OMITTED_MAX);
         return (int) (state & OMITTED_MAX);
     }
 
@@ -88,7 +88,7 @@ public final class RefusalLimit {
         return handle == FenceTable.NO_HANDLE ? unnamed : fences.refusals(handle);
     }
 
-    private void remember(final int handle, final long state) {
+    private void store(final int handle, final long state) {
         if (handle == FenceTable.NO_HANDLE) {
             unnamed = state;
         } else {

@@ -7,7 +7,7 @@ package io.fencegate.storage.session;
  * <p>All slots are allocated at the start. Event loop only.
  */
 public final class ResponseQueue {
-    private final Answer[] places;
+    private final Answer[] slots;
     private final int capacity;
     private int head;
     private int count;
@@ -19,9 +19,9 @@ public final class ResponseQueue {
             throw new IllegalArgumentException("response queue capacity must be positive: capacity=" + capacity);
         }
         this.capacity = capacity;
-        places = new Answer[capacity + 1];
-        for (int i = 0; i < places.length; i++) {
-            places[i] = new Answer();
+        slots = new Answer[capacity + 1];
+        for (int i = 0; i < slots.length; i++) {
+            slots[i] = new Answer();
         }
     }
 
@@ -48,7 +48,7 @@ public final class ResponseQueue {
         if (!hasRoom()) {
             throw new IllegalStateException("the response queue is full: count=" + count + " capacity=" + capacity);
         }
-        return places[at(count)];
+        return slots[at(count)];
     }
 
     /** Queues the response in the reserved slot. */
@@ -64,7 +64,7 @@ public final class ResponseQueue {
      */
     public void holdNewest(final int responseCount, final long fenceOffset) {
         for (int i = count - responseCount; i < count; i++) {
-            places[at(i)].holdUntil(fenceOffset);
+            slots[at(i)].holdUntil(fenceOffset);
         }
     }
 
@@ -76,20 +76,20 @@ public final class ResponseQueue {
      * @return the number of responses sent
      */
     public int release(
-            final Session session, final long durablePosition, final long fenceOffsetSynced, final Outlet outlet) {
+            final Session session, final long durablePosition, final long fenceOffsetSynced, final Outlet sink) {
         int released = 0;
         isBlocked = false;
         while (count > 0) {
-            final Answer answer = places[head];
-            if (!answer.isReady(durablePosition, fenceOffsetSynced)) {
+            final Answer response = slots[head];
+            if (!response.isReady(durablePosition, fenceOffsetSynced)) {
                 break;
             }
-            final Outlet.Result result = outlet.onAnswer(session, answer, durablePosition);
+            final Outlet.Result result = sink.onAnswer(session, response, durablePosition);
             if (result != Outlet.Result.SENT) {
                 isBlocked = result == Outlet.Result.BLOCKED;
                 break;
             }
-            head = head + 1 == places.length ? 0 : head + 1;
+            head = head + 1 == slots.length ? 0 : head + 1;
             count--;
             released++;
         }
@@ -102,7 +102,7 @@ public final class ResponseQueue {
     }
 
     private int at(final int index) {
-        final int place = head + index;
-        return place < places.length ? place : place - places.length;
+        final int slot = head + index;
+        return slot < slots.length ? slot : slot - slots.length;
     }
 }

@@ -16,7 +16,7 @@ public final class Session {
     private final SessionLimits limits;
     private final NamePrefix prefix;
     private final SessionIdentity identity;
-    private final ResponseQueue answers;
+    private final ResponseQueue responses;
     private final PendingWrite pendingWrite = new PendingWrite();
     private SessionState state = SessionState.HELLO_AWAITED;
     private SessionEnd end;
@@ -25,7 +25,7 @@ public final class Session {
     private long pinnedToken;
     private int protocolVersion;
     private long helloAwaitedNs;
-    private long heardNs;
+    private long activityNs;
     private long blockedSinceNs = NOT_BLOCKED;
 
     /** Creates an anonymous session that may use every name. */
@@ -48,9 +48,9 @@ public final class Session {
         this.limits = limits;
         identity = new SessionIdentity(principal);
         this.prefix = prefix;
-        answers = new ResponseQueue(limits.answersPendingMax());
+        responses = new ResponseQueue(limits.answersPendingMax());
         helloAwaitedNs = nowNs;
-        heardNs = nowNs;
+        activityNs = nowNs;
     }
 
     /** Establishes the session after its hello, under a number that no other session has had. */
@@ -70,12 +70,12 @@ public final class Session {
 
     /** Restarts the session timeout, because the client has shown activity. */
     public void heard(final long nowNs) {
-        heardNs = nowNs;
+        activityNs = nowNs;
     }
 
     /** Returns the time since the client's last activity. */
     public long silentNs(final long nowNs) {
-        return nowNs - heardNs;
+        return nowNs - activityNs;
     }
 
     /** Notes that a response met back pressure. Returns true if the session was not blocked before. */
@@ -107,9 +107,9 @@ public final class Session {
             case HELLO_AWAITED:
                 return nowNs - helloAwaitedNs > limits.answerTimeoutNs() ? SessionEnd.NO_HELLO : null;
             case ACTIVE:
-                return silentNs(nowNs) > limits.sessionTimeoutNs() && answers.size() == 0 ? SessionEnd.SILENT : null;
+                return silentNs(nowNs) > limits.sessionTimeoutNs() && responses.size() == 0 ? SessionEnd.SILENT : null;
             case LEAVING:
-                return answers.size() == 0 ? end : null;
+                return responses.size() == 0 ? end : null;
             case ENDED:
                 return end;
             default:
@@ -125,7 +125,7 @@ public final class Session {
 
     /** Returns whether requests may be read now: the session is not closing, and has room for a response. */
     public boolean isRead() {
-        return answers.hasRoom() && (state == SessionState.HELLO_AWAITED || state == SessionState.ACTIVE);
+        return responses.hasRoom() && (state == SessionState.HELLO_AWAITED || state == SessionState.ACTIVE);
     }
 
     /** Returns whether a resource name has the prefix to which this session is restricted. */
@@ -140,7 +140,7 @@ public final class Session {
 
     /** Returns the queue of pending responses, which is always the same object. */
     public ResponseQueue answers() {
-        return answers;
+        return responses;
     }
 
     public SessionState state() {

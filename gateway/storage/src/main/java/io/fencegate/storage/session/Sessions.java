@@ -22,7 +22,7 @@ public final class Sessions {
     }
 
     /** Establishes a session, under a number that no other session has had. */
-    public void welcome(final Session session, final long number, final long clientId) {
+    public void establish(final Session session, final long number, final long clientId) {
         session.welcome(number, clientId);
         numbers.add(number);
     }
@@ -55,7 +55,7 @@ public final class Sessions {
     }
 
     /** Returns whether the session with this number is established and has not ended. */
-    public boolean isThere(final long number) {
+    public boolean isEstablished(final long number) {
         return numbers.contains(number);
     }
 

@@ -13,12 +13,12 @@ class EndpointsTest {
 
     @Test
     void answersWaitWhereClientsAskForThemAndAreSentToNoAddress() {
-        final ChannelUri overUdp = ChannelUri.parse(endpoints.answersChannel(false, 7));
+        final ChannelUri overUdp = ChannelUri.parse(endpoints.responsesChannel(false, 7));
         assertNull(overUdp.get("endpoint"));
         assertEquals("localhost:1001", overUdp.get("control"));
         assertEquals("response", overUdp.get("control-mode"));
         assertEquals("7", overUdp.get("response-correlation-id"));
-        assertEquals("ipc", ChannelUri.parse(endpoints.answersChannel(true, 7)).media());
+        assertEquals("ipc", ChannelUri.parse(endpoints.responsesChannel(true, 7)).media());
     }
 
     @Test

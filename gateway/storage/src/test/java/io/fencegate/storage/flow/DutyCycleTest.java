@@ -35,7 +35,7 @@ class DutyCycleTest {
     private static final long BOB = 0xB0B;
     private static final long T1 = Token.of(1, 1);
     private static final long T2 = Token.of(1, 2);
-    private static final long TURN_NS = DutyCycle.TEND_INTERVAL_NS;
+    private static final long TURN_NS = DutyCycle.SESSION_CHECK_INTERVAL_NS;
     private static final long ANSWER_TIMEOUT_NS = 100_000_000L;
     private static final SessionLimits LIMITS = new SessionLimits(4, 2, 1_000_000_000L, ANSWER_TIMEOUT_NS, 1);
 
@@ -395,18 +395,18 @@ class DutyCycleTest {
         hello(alice, ALICE);
         open(alice, ALICE, T1);
 
-        for (int i = 0; i < 1000 / DutyCycle.ASLEEP_OF_MANY_PER_TURN; i++) {
+        for (int i = 0; i < 1000 / DutyCycle.IDLE_POLLS_PER_CYCLE_IF_MANY; i++) {
             final int answered = effects.size();
             open(alice, BOB, 0);
-            assertEquals(DutyCycle.ASLEEP_OF_MANY_PER_TURN, polls(silent, this::pollOnce));
+            assertEquals(DutyCycle.IDLE_POLLS_PER_CYCLE_IF_MANY, polls(silent, this::pollOnce));
             assertEquals(0, alice.waiting(), "heard at every turn");
-            duty.releaseAnswers();
+            duty.releaseResponses();
             recorder.syncFences();
             assertTrue(effects.size() > answered, "and answered");
         }
         final PaperCaller last = silent.get(silent.size() - 1);
         sayHello(last, BOB);
-        for (int i = 0; i < 1000 / DutyCycle.ASLEEP_OF_MANY_PER_TURN * DutyCycle.TURNS_PER_LOOK; i++) {
+        for (int i = 0; i < 1000 / DutyCycle.IDLE_POLLS_PER_CYCLE_IF_MANY * DutyCycle.CYCLES_PER_IDLE_POLL; i++) {
             pollOnce();
         }
         assertEquals(0, last.waiting(), "whoever wakes up is heard within one round");
@@ -416,31 +416,31 @@ class DutyCycleTest {
     void aTurnThatReadsManyRequestsLooksAtMoreSilentClients() {
         serve(false);
         final List<PaperCaller> silent = thousandSilentClients();
-        for (int i = 0; i < DutyCycle.REQUESTS_PER_LOOK; i++) {
+        for (int i = 0; i < DutyCycle.REQUESTS_PER_IDLE_POLL; i++) {
             final PaperCaller busy = new PaperCaller(LIMITS, nowNs);
             duty.admit(busy);
             busy.sends(duty.requests()::onKeepAlive);
             busy.sends(duty.requests()::onKeepAlive);
         }
 
-        assertEquals(DutyCycle.ASLEEP_OF_MANY_PER_TURN + 2, polls(silent, this::pollOnce));
-        for (int i = 1; i < DutyCycle.TURNS_PER_LOOK; i++) {
+        assertEquals(DutyCycle.IDLE_POLLS_PER_CYCLE_IF_MANY + 2, polls(silent, this::pollOnce));
+        for (int i = 1; i < DutyCycle.CYCLES_PER_IDLE_POLL; i++) {
             assertEquals(0, polls(silent, this::pollOnce), "nobody was heard");
         }
-        assertEquals(DutyCycle.ASLEEP_OF_MANY_PER_TURN, polls(silent, this::pollOnce));
+        assertEquals(DutyCycle.IDLE_POLLS_PER_CYCLE_IF_MANY, polls(silent, this::pollOnce));
     }
 
     @Test
     void theLineRestsAfterItHasLookedAtManySilentClients() {
         serve(false);
-        assertTrue(duty.mayRest(), "nobody is there");
+        assertTrue(duty.maySleep(), "nobody is there");
         final List<PaperCaller> silent = thousandSilentClients();
         turnsUntilRest();
 
-        assertEquals(DutyCycle.ASLEEP_PER_REST, polls(silent, this::turnsUntilRest));
+        assertEquals(DutyCycle.IDLE_POLLS_BEFORE_SLEEP, polls(silent, this::turnsUntilRest));
         final PaperCaller last = silent.get(silent.size() - 1);
         sayHello(last, ALICE);
-        for (int i = 0; i < 1000 / DutyCycle.ASLEEP_PER_REST + 1; i++) {
+        for (int i = 0; i < 1000 / DutyCycle.IDLE_POLLS_BEFORE_SLEEP + 1; i++) {
             turnsUntilRest();
         }
         assertEquals(0, last.waiting(), "whoever wakes up waits for few rests");
@@ -463,7 +463,7 @@ class DutyCycleTest {
     private void turnsUntilRest() {
         do {
             pollOnce();
-        } while (!duty.mayRest());
+        } while (!duty.maySleep());
     }
 
     private List<PaperCaller> thousandSilentClients() {
@@ -472,8 +472,8 @@ class DutyCycleTest {
             silent.add(new PaperCaller(LIMITS, nowNs));
             duty.admit(silent.get(i));
         }
-        nowNs += DutyCycle.AWAKE_NS + 1;
-        for (int i = 0; i < 1000 / DutyCycle.AWAKE_PER_TURN + 1; i++) {
+        nowNs += DutyCycle.IDLE_AFTER_NS + 1;
+        for (int i = 0; i < 1000 / DutyCycle.ACTIVE_POLLS_PER_CYCLE + 1; i++) {
             pollOnce();
         }
         return silent;
@@ -508,9 +508,9 @@ class DutyCycleTest {
     }
 
     private void pollOnce() {
-        duty.beginTurn(nowNs, nowNs);
-        duty.pollAwake();
-        duty.pollAsleep();
+        duty.startCycle(nowNs, nowNs);
+        duty.pollActive();
+        duty.pollIdle();
     }
 
     private static int polls(final List<PaperCaller> callers, final Runnable turn) {
@@ -534,7 +534,7 @@ class DutyCycleTest {
 
     private void serve(final boolean isDurableOnceSynced) {
         final LawParts parts = new LawParts(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced);
-        duty.law(new ServingRules(parts, LIMITS, this::onAnswer, tally), nowNs);
+        duty.setRules(new ServingRules(parts, LIMITS, this::onAnswer, tally), nowNs);
     }
 
     private void hello(final PaperCaller caller, final long clientId) {
@@ -579,10 +579,10 @@ class DutyCycleTest {
 
     private void turn() {
         nowNs += TURN_NS;
-        duty.beginTurn(nowNs, nowNs);
+        duty.startCycle(nowNs, nowNs);
         duty.serve();
-        if (duty.isTendingDue()) {
-            duty.tendSessions();
+        if (duty.isSessionCheckDue()) {
+            duty.checkSessions();
         }
     }
 

@@ -30,7 +30,7 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     }
 
     @Override
-    public void onTurn(final long epochNs) {
+    public void onDutyCycle(final long epochNs) {
         this.epochNs = epochNs;
     }
 
@@ -104,7 +104,7 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     }
 
     @Override
-    public void want(final long wanted) {
+    public void requestSync(final long wanted) {
         if (wanted > syncedPosition) {
             effects.add("want " + wanted);
         }

@@ -55,7 +55,7 @@ final class PaperCaller implements Caller {
         while (count < limit
                 && !requests.isEmpty()
                 && session.isRead()
-                && intake.takes(requests.peek().templateId())) {
+                && intake.accepts(requests.peek().templateId())) {
             requests.poll().body().accept(session);
             count++;
         }
@@ -63,12 +63,12 @@ final class PaperCaller implements Caller {
     }
 
     @Override
-    public boolean isGone() {
+    public boolean isClosed() {
         return isGone;
     }
 
     @Override
-    public void turnTo() {
+    public void selectForResponses() {
         // Answers carry their session here.
     }
 

@@ -38,7 +38,7 @@ class OlderRecordsTest {
                 new FenceRecovery(fences, directory.toString(), false, () -> {}));
         stored = journal.openStored();
         assertNull(older.find(greedy, record(1)));
-        for (int i = 2; i <= OlderRecords.PLACES; i++) {
+        for (int i = 2; i <= OlderRecords.SLOTS; i++) {
             assertNull(older.find(session(), record(i)));
         }
     }
@@ -70,9 +70,9 @@ class OlderRecordsTest {
     @Test
     void whoFoundNoPlaceGetsTheNextOne() {
         assertNull(older.find(late, record(100)), "there is no place");
-        assertEquals(OlderRecords.PLACES, fetch());
+        assertEquals(OlderRecords.SLOTS, fetch());
         assertNull(older.find(late, record(100)), "no answer has left");
-        older.find(greedy, record(1)).seen(greedy);
+        older.find(greedy, record(1)).release(greedy);
         assertNull(older.find(greedy, record(101)), "it was just served");
         assertNull(older.find(late, record(100)));
         assertEquals(1, fetch());
@@ -82,9 +82,9 @@ class OlderRecordsTest {
     @Test
     void whoTakesNoAnswersKeepsNoPlace() {
         assertNull(older.find(late, record(100)));
-        assertEquals(OlderRecords.PLACES, fetch());
-        older.leave(late);
-        older.leave(greedy);
+        assertEquals(OlderRecords.SLOTS, fetch());
+        older.dropClaims(late);
+        older.dropClaims(greedy);
         final Session other = session();
         assertNull(older.find(other, record(102)));
         assertEquals(1, fetch());

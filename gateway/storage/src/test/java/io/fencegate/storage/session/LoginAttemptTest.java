@@ -39,7 +39,7 @@ class LoginAttemptTest {
 
         assertNull(attempt.onProof(proof(hello, SECRET)));
 
-        assertEquals(State.LET_IN, attempt.state());
+        assertEquals(State.AUTHENTICATED, attempt.state());
         assertEquals("orders/", attempt.prefix().text());
     }
 

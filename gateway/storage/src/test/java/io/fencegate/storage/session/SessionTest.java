@@ -91,19 +91,19 @@ class SessionTest {
     @Test
     void asManySessionsAreWelcomedAsMay() {
         final Sessions sessions = new Sessions(LIMITS.sessionsMax());
-        sessions.welcome(session, 1, 5);
+        sessions.establish(session, 1, 5);
         assertTrue(sessions.hasRoom());
 
         final Session other = new Session(LIMITS, 0);
-        sessions.welcome(other, 3, 5);
+        sessions.establish(other, 3, 5);
         assertFalse(sessions.hasRoom());
-        assertTrue(sessions.isThere(3));
+        assertTrue(sessions.isEstablished(3));
 
         sessions.remove(other);
         sessions.remove(new Session(LIMITS, 0));
         assertTrue(sessions.hasRoom());
-        assertFalse(sessions.isThere(3));
-        assertTrue(sessions.isThere(1));
+        assertFalse(sessions.isEstablished(3));
+        assertTrue(sessions.isEstablished(1));
     }
 
     @Test

@@ -154,7 +154,7 @@ class LineByHandTest {
                 turn();
                 return counters.get(GatewayCounter.SESSIONS) == 17;
             });
-            skippedNs = 2 * DutyCycle.AWAKE_NS;
+            skippedNs = 2 * DutyCycle.IDLE_AFTER_NS;
             turn();
             for (final WireClient client : silent) {
                 client.sendHello(1);

@@ -51,7 +51,7 @@ public final class CableDriver {
                 BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             System.out.println(Facts.of("ready").with("aeronDirectory", driver.aeronDirectoryName()));
             for (String order = orders.readLine(); order != null; order = orders.readLine()) {
-                switch (Facts.parse(order).word()) {
+                switch (Facts.parse(order).type()) {
                     case CUT -> cable.cut();
                     case MEND -> cable.mend();
                     default -> throw new IllegalArgumentException("no such order: " + order);

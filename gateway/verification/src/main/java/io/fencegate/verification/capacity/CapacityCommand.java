@@ -87,18 +87,18 @@ public final class CapacityCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final Load load = load();
-        terminal.say("filling the state machine with " + leases + " leases, then expiring them ...");
+        terminal.printNotice("filling the state machine with " + leases + " leases, then expiring them ...");
         final ServiceFigures service = new ServiceRun(load).run();
         print(CapacityTable.rows(load, service));
         boolean holds = service.granted() == leases && service.ticks().workMost() <= WORK_PER_TICK_MAX;
         if (!serviceOnly) {
             try (Stage stage = Stage.open(keep, "fencegate-capacity-")) {
                 final ClusterRun run = new ClusterRun(load, nodes, stage.directory());
-                terminal.say("filling a cluster, then restarting it from a snapshot ...");
+                terminal.printNotice("filling a cluster, then restarting it from a snapshot ...");
                 final ClusterFigures cluster = run.snapshotAndStart();
                 print(CapacityTable.rows(nodes, load, cluster));
                 holds &= cluster.termsLost() == 0 && cluster.leasesLoaded() == leases;
-                terminal.say("filling a cluster, then expiring all leases at once ...");
+                terminal.printNotice("filling a cluster, then expiring all leases at once ...");
                 print(CapacityTable.rows(run.expire(cluster.fillNs())));
             }
         }

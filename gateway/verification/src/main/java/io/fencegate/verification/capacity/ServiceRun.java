@@ -56,7 +56,7 @@ final class ServiceRun {
         final long heapBytes = heapBytes() - heapBefore;
         final long[] snapshot = new long[2];
         final long tellBegan = System.nanoTime();
-        service.tell((buffer, offset, length) -> {
+        service.writeState((buffer, offset, length) -> {
             snapshot[0] += length;
             snapshot[1]++;
         });

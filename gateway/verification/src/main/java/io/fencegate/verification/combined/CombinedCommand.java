@@ -129,7 +129,7 @@ public final class CombinedCommand implements Callable<Integer> {
         final long first = seed.draw();
         final Totals totals = new Totals();
         int rounds = 0;
-        try (MediaDriver driver = Drivers.launchOwn(Configuration.of(Settings.own(), List.of()))) {
+        try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             do {
                 runRound(installation, driver.aeronDirectoryName(), first + rounds++, totals);
             } while (minutes != null && System.nanoTime() - fromNs < TimeUnit.MINUTES.toNanos(minutes));
@@ -147,7 +147,7 @@ public final class CombinedCommand implements Callable<Integer> {
         // The first numbers of Random differ little between neighbouring seeds.
         final Random random = new Random(new Random(roundSeed).nextLong());
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
-        terminal.say("round: seed=" + roundSeed + " settings=" + plan.settings());
+        terminal.printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = Deployment.ROOT.resolve("round" + roundSeed);
         Shell.run("mkdir", root.toString());
         final Product product = new Product(installation, root);

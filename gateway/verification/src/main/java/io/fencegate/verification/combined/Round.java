@@ -80,7 +80,7 @@ final class Round {
         }
         partition.awaitWrites(1);
         partition.check();
-        terminal.say(current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+        terminal.printNotice(current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
     }
 
     private static void finish(final PartitionRun partition, final BackupSteps backups, final Totals totals) {

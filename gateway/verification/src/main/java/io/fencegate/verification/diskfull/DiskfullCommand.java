@@ -86,7 +86,7 @@ public final class DiskfullCommand implements Callable<Integer> {
                 final ComparisonResult result = disk.play(journal);
                 print(kind, result.appendTo(new ResultLine().with("step", "its journal")));
                 if (!result.isKept()) {
-                    terminal.complain(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journal));
+                    terminal.printError(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journal));
                 }
                 return result.isKept();
             } finally {

@@ -71,7 +71,7 @@ public final class FlipsCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.USAGE, "the number of places must be at least 1: --places " + places);
         }
         final long drawn = seed.draw();
-        terminal.say("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places + " places: seed="
+        terminal.printNotice("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places + " places: seed="
                 + drawn + " ...");
         if (sequencer) {
             final SequencerFlips run = SequencerFlips.of(places, drawn);
@@ -83,7 +83,7 @@ public final class FlipsCommand implements Callable<Integer> {
 
     private int report(final List<ResultLine> rows, final List<String> broken) {
         rows.forEach(row -> terminal.print(row.line(output.json())));
-        broken.stream().limit(TOLD_MAX).forEach(terminal::complain);
+        broken.stream().limit(TOLD_MAX).forEach(terminal::printError);
         return (broken.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 }

@@ -81,7 +81,7 @@ final class FloodActor {
     }
 
     private void obey(final Facts order) {
-        if (order.word().equals(POUR)) {
+        if (order.type().equals(POUR)) {
             torrent = new Torrent(Flood.valueOf(order.text("flood")), aeron, key, order.number("serial"));
             while (torrent.sent() == 0) {
                 torrent.pour();

@@ -42,12 +42,12 @@ final class FloodedGateway implements AutoCloseable {
     FloodedGateway(final Stage stage) {
         final Path keyFile = StateDirectory.sealKey(stage.directory());
         final SealKey key = SealKeyFile.create(keyFile);
-        final String aeronDirectory = stage.startRole("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
-        gateway = stage.startRole(
+        final String aeronDirectory = stage.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        gateway = stage.startServer(
                 "gateway", "gateway", "--floor", "0", "--set", Settings.SEAL_KEY_FILE.name() + "=" + keyFile);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory));
         neighbour = new Neighbour(aeronDirectory, key);
-        stranger = stage.startActor("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
+        stranger = stage.startWorker("stranger", FloodActor.class, aeronDirectory, keyFile.toString());
     }
 
     /**
@@ -92,10 +92,10 @@ final class FloodedGateway implements AutoCloseable {
         long sent = 0;
         for (int block = 0; block < blocks; block++) {
             alone.add(neighbour.write(blockNs));
-            stranger.demand(
+            stranger.call(
                     Facts.of(FloodActor.POUR).with("flood", flood.name()).with("serial", serial + 1), FloodActor.POUR);
             beside.add(neighbour.write(blockNs));
-            final Facts poured = stranger.demand(Facts.of(FloodActor.HOLD), FloodActor.HOLD);
+            final Facts poured = stranger.call(Facts.of(FloodActor.HOLD), FloodActor.HOLD);
             sent += poured.number("sent");
             serial = poured.number("serial");
         }

@@ -78,7 +78,7 @@ public final class FloodsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final List<Flood> floods = chosen();
-        terminal.say("starting a media driver, a gateway and a hostile client ...");
+        terminal.printNotice("starting a media driver, a gateway and a hostile client ...");
         try (Stage stage = Stage.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(stage)) {
             if (isLendingCores) {

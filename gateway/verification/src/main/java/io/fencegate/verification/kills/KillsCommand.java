@@ -86,7 +86,7 @@ public final class KillsCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.USAGE, "the number of rounds must be at least 1: --rounds " + rounds);
         }
         final long drawn = seed.draw();
-        terminal.say("killing " + rounds + " gateways: durability=" + durability + " seed=" + drawn + " ...");
+        terminal.printNotice("killing " + rounds + " gateways: durability=" + durability + " seed=" + drawn + " ...");
         final long fromNs = System.nanoTime();
         ComparisonResult result = ComparisonResult.NOTHING;
         int done = 0;
@@ -100,7 +100,7 @@ public final class KillsCommand implements Callable<Integer> {
                 final int count = Math.min(ROUNDS_PER_JOURNAL, rounds - done);
                 result = result.plus(run.survive(journals.next(), count));
                 done += count;
-                terminal.say(String.format(
+                terminal.printNotice(String.format(
                         Locale.ROOT,
                         "round %d: acknowledged=%d lost=%d repeated=%d (%.0f s)",
                         done,
@@ -111,7 +111,7 @@ public final class KillsCommand implements Callable<Integer> {
             }
             print(run, done, result);
             if (!result.isKept()) {
-                terminal.complain(result.first() + "; see: fencegate audit " + journals.keep());
+                terminal.printError(result.first() + "; see: fencegate audit " + journals.keep());
             }
         }
         return (result.isKept() ? ExitCode.DONE : ExitCode.VIOLATION).code();

@@ -143,13 +143,13 @@ public final class NetworkCommand implements Callable<Integer> {
         final long drawn = seed.draw();
         final Random random = new Random(drawn);
         final List<Fault> plan = count == null ? faults : Fault.draw(faults, count, random);
-        terminal.say(
+        terminal.printNotice(
                 "starting " + members + " sequencer nodes and " + members + " gateway members: seed=" + drawn + " ...");
         final Deployment deployment = new Deployment(members, stepsClocks(plan), settings);
         final ResultLine summary = new ResultLine().with("members", members).with("seed", drawn);
         final List<String> violations = new NetworkRun(terminal, deployment).run(plan, random, summary, keep);
         terminal.print(summary.line(output.json()));
-        violations.forEach(terminal::complain);
+        violations.forEach(terminal::printError);
         return (violations.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 

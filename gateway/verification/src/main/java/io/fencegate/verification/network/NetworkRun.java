@@ -56,7 +56,7 @@ final class NetworkRun {
         String step = "start";
         boolean isComplete = false;
         List<WriteLedger> ledgers = List.of();
-        try (MediaDriver driver = Drivers.launchOwn(Configuration.of(Settings.own(), List.of()))) {
+        try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
             try {
                 deployment.members().forEach(member -> member.server().start());
                 monitor.awaitCaughtUp();
@@ -73,7 +73,7 @@ final class NetworkRun {
                 isComplete = true;
             } catch (final CommandException failed) {
                 violations.add(step + ": " + failed.getMessage());
-                deployment.describe().forEach(terminal::say);
+                deployment.describe().forEach(terminal::printNotice);
                 Evidence.dumpThreads(deployment);
                 deployment.members().forEach(member -> member.server().kill());
                 clients.stop();
@@ -110,7 +110,7 @@ final class NetworkRun {
             line.with("resumedMs", resumedMs);
         }
         deployment.members().forEach(member -> member.takeExits().forEach(code -> line.with(member + ".exit", code)));
-        terminal.say(step + ": " + line.line(false));
+        terminal.printNotice(step + ": " + line.line(false));
     }
 
     /** Followers stop first, so that no election adds to some of the journals only. */

@@ -92,7 +92,7 @@ public final class PowercutCommand implements Callable<Integer> {
         }
         MountNamespace.endWithParent();
         final long drawn = seed.draw();
-        terminal.say("cutting power " + cuts + " times at each durability: seed=" + drawn + " ...");
+        terminal.printNotice("cutting power " + cuts + " times at each durability: seed=" + drawn + " ...");
         boolean isKept = true;
         for (final Durability durability : Durability.values()) {
             isKept &= run(durability, new Random(drawn));
@@ -129,7 +129,7 @@ public final class PowercutCommand implements Callable<Integer> {
             }
             print(durability, done, rounds, result);
             if (!result.isKept()) {
-                terminal.complain(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
+                terminal.printError(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
             }
             return result.isKept();
         }

@@ -19,11 +19,11 @@ record Report(long atNs, int client, Facts facts) {
     }
 
     String word() {
-        return facts.word();
+        return facts.type();
     }
 
     boolean is(final String word) {
-        return facts.word().equals(word);
+        return facts.type().equals(word);
     }
 
     /** Whether it is of this word and about this resource. @param word asked for @param resource asked for */

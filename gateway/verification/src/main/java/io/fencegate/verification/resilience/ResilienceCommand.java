@@ -79,15 +79,15 @@ public final class ResilienceCommand implements Callable<Integer> {
                     fault -> terminal.print(fault.number() + "  " + fault.title() + "  expected: " + fault.expected()));
             return ExitCode.DONE.code();
         }
-        terminal.say("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
+        terminal.printNotice("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
         final List<Row> rows = new ArrayList<>();
         try (Stage stage = Stage.open(keep, "fencegate-chaos-");
                 Laboratory laboratory = Laboratory.open(stage, full ? Times.full() : Times.brief())) {
             for (final Fault fault : faults) {
-                terminal.say("fault " + fault.number() + ": " + fault.title() + " ...");
+                terminal.printNotice("fault " + fault.number() + ": " + fault.title() + " ...");
                 final Row row = laboratory.play(fault);
                 rows.add(row);
-                terminal.say(String.format(
+                terminal.printNotice(String.format(
                         Locale.ROOT,
                         "fault %d: %s, %s (%.1f s)",
                         fault.number(),
@@ -125,7 +125,7 @@ public final class ResilienceCommand implements Callable<Integer> {
         terminal.print("");
         terminal.print(ResilienceTable.legend());
         if (keep != null) {
-            terminal.say("kept dir=" + keep);
+            terminal.printNotice("kept dir=" + keep);
         }
     }
 }

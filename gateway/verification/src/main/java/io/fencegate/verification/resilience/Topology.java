@@ -106,7 +106,7 @@ final class Topology implements AutoCloseable {
     static Topology start(final Stage stage, final Times times) {
         final Topology topology = new Topology(stage, times);
         topology.startSequencer();
-        topology.driver = stage.awaitRole(topology.launch("driver", "driver"));
+        topology.driver = stage.awaitServer(topology.launch("driver", "driver"));
         topology.startGateway();
         topology.startClientDriver();
         topology.leader();
@@ -140,7 +140,7 @@ final class Topology implements AutoCloseable {
     private ChildProcess launch(final String name, final String... args) {
         final List<String> all = new ArrayList<>(List.of(args));
         all.addAll(List.of("--set", Settings.MEMORY_DIRECTORY.name() + "=" + memory));
-        return stage.launchRole(name, all.toArray(new String[0]));
+        return stage.launchServer(name, all.toArray(new String[0]));
     }
 
     /** A node of the sequencer. @param node number of it @return its process */
@@ -206,7 +206,7 @@ final class Topology implements AutoCloseable {
                 "--set",
                 Settings.GATEWAY_UDP_REQUESTS.name() + "=" + gatewayRequests,
                 "--set",
-                Settings.GATEWAY_UDP_ANSWERS.name() + "=" + gatewayAnswers);
+                Settings.GATEWAY_UDP_RESPONSES.name() + "=" + gatewayAnswers);
     }
 
     /** The gateway. @return its process */
@@ -221,7 +221,7 @@ final class Topology implements AutoCloseable {
 
     /** Starts the media driver of client A, its cable whole. */
     void startClientDriver() {
-        clientDriver = stage.startActor(
+        clientDriver = stage.startWorker(
                 "client's driver", CableDriver.class, clientAeron.toString(), Long.toString(times.livenessMs()));
     }
 
@@ -232,7 +232,7 @@ final class Topology implements AutoCloseable {
 
     /** Cuts client A off from everything, or mends that. @param order CUT or MEND */
     void cable(final String order) {
-        clientDriver.tell(Facts.of(order));
+        clientDriver.send(Facts.of(order));
         clientDriver.process().await(DRIVER_ANSWER_MS);
     }
 
@@ -241,7 +241,7 @@ final class Topology implements AutoCloseable {
         final String sequencer =
                 new Role(node(0), nodes.member(0).awaitReady()).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
         final String udp = "aeron:udp?endpoint=" + gatewayRequests + "|control=" + gatewayAnswers;
-        client = stage.startActor(
+        client = stage.startWorker(
                 "client A",
                 ScriptedClient.class,
                 clientAeron.toString(),
@@ -249,7 +249,7 @@ final class Topology implements AutoCloseable {
                 udp,
                 Long.toString(times.driverMs()),
                 PATIENT_MS + "," + times.writeMs());
-        rivals = stage.startActor(
+        rivals = stage.startWorker(
                 "clients B and C",
                 ScriptedClient.class,
                 driver.endpoint(Settings.CLIENT_AERON_DIRECTORY),

@@ -37,7 +37,7 @@ final class Caller implements WatchListener, AutoCloseable {
     void obey(final Facts order) {
         try {
             final String resource = order.text("resource");
-            switch (order.word()) {
+            switch (order.type()) {
                 case "watch" -> watch = client.watch(resource, this);
                 case "unwatch" -> watch.close();
                 case "revoke" -> revoke(resource);

@@ -47,7 +47,7 @@ final class Holding implements LeaseListener, AutoCloseable {
 
     /** Does what it is ordered. @param order about this resource */
     void obey(final Facts order) {
-        switch (order.word()) {
+        switch (order.type()) {
             case "acquire" -> {
                 keeps = Boolean.parseBoolean(order.text("keep"));
                 acquire(order.number("ttlMs"), order.number("waitMs"));
@@ -64,7 +64,7 @@ final class Holding implements LeaseListener, AutoCloseable {
             }
             case "write" -> scribbler.every(TimeUnit.MICROSECONDS.toNanos(order.number("everyUs")));
             case "release" -> releasing = keeper != null ? keeper.release() : client.offerRelease(grant);
-            default -> throw new IllegalArgumentException("no such order: " + order.word());
+            default -> throw new IllegalArgumentException("no such order: " + order.type());
         }
     }
 

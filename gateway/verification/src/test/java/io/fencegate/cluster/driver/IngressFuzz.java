@@ -15,9 +15,9 @@ public final class IngressFuzz {
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final IngressMessages messages = new IngressMessages();
         final UnsafeBuffer message = new UnsafeBuffer(bytes);
-        messages.isSound(message, 0, bytes.length, FrameDescriptor.BEGIN_FRAG_FLAG);
-        messages.isSound(message, 0, bytes.length, FrameDescriptor.END_FRAG_FLAG);
-        if (messages.isSound(message, 0, bytes.length, FrameDescriptor.UNFRAGMENTED)) {
+        messages.isValid(message, 0, bytes.length, FrameDescriptor.BEGIN_FRAG_FLAG);
+        messages.isValid(message, 0, bytes.length, FrameDescriptor.END_FRAG_FLAG);
+        if (messages.isValid(message, 0, bytes.length, FrameDescriptor.UNFRAGMENTED)) {
             read(message);
         }
     }

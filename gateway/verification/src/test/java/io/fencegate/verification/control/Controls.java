@@ -108,13 +108,13 @@ final class Controls {
                     "STATE",
                     24,
                     300,
-                    Patch.body("io.fencegate.core.lease.LeaseState$Restorer", "onAnswer", "{ }")),
+                    Patch.body("io.fencegate.core.lease.LeaseState$Restorer", "onResponse", "{ }")),
             Control.of(
                     "a snapshot's live keys are not taken over",
                     "STATE",
                     1,
                     300,
-                    Patch.body("io.fencegate.sequencer.service.SequencerService", "onWhole", "{ }")),
+                    Patch.body("io.fencegate.sequencer.service.SequencerService", "onComplete", "{ }")),
             Control.of(
                     "a snapshot's founding is not taken over",
                     "STATE",

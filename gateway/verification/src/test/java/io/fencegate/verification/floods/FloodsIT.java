@@ -32,7 +32,7 @@ class FloodsIT {
     private static final int JOURNALED_MAX = 1_000;
 
     /** Each new name is journaled once, until there is no more room for fences. */
-    private static final int NAMES_MAX = Settings.FENCES_CAPACITY.reader().read(Settings.FENCES_CAPACITY.fallback());
+    private static final int NAMES_MAX = Settings.FENCES_CAPACITY.reader().read(Settings.FENCES_CAPACITY.defaultText());
 
     private static final long MEMORY_MAX = 256L << 20;
 

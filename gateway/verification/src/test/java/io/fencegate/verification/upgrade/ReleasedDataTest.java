@@ -23,7 +23,7 @@ class ReleasedDataTest {
         try (Stage stage = Stage.open(directory, "unused")) {
             Programs.run("tar", "xzf", "released/data.tar.gz", "--no-same-owner", "-C", directory.toString());
             final Path users = directory.resolve("users");
-            stage.startRole(
+            stage.startServer(
                     "up",
                     "up",
                     "--nodes=1",

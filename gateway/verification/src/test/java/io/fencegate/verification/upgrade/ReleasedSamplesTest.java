@@ -202,7 +202,7 @@ class ReleasedSamplesTest {
 
     private Role up(final String... options) {
         final Stream<String> common = Stream.of("up", "--set=fences.capacity=4", "--set=journal.segment.length=1m");
-        return stage.startRole("up", Stream.concat(common, Stream.of(options)).toArray(String[]::new));
+        return stage.startServer("up", Stream.concat(common, Stream.of(options)).toArray(String[]::new));
     }
 
     private String ticket(final String resource) throws IOException {

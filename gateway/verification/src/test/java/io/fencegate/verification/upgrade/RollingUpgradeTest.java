@@ -74,9 +74,9 @@ class RollingUpgradeTest {
         members = addresses(MemberEndpoints.PORTS);
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
-        final String endpoints = stage.awaitRole(nodes[0]).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        final Role driver = stage.awaitRole(role(true, "driver"));
-        final Role gateway = stage.awaitRole(role(true, "gateway", "--floor=0"));
+        final String endpoints = stage.awaitServer(nodes[0]).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+        final Role driver = stage.awaitServer(role(true, "driver"));
+        final Role gateway = stage.awaitServer(role(true, "gateway", "--floor=0"));
         final String aeron = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
         load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, "aeron:ipc", "false"));
         progress("go");
@@ -89,14 +89,14 @@ class RollingUpgradeTest {
             assertEquals(0, nodesAtNewestLevel(), "an old member remains");
             nodes[node].close();
             progress("go");
-            nodes[node] = stage.awaitRole(node(false, node)).process();
+            nodes[node] = stage.awaitServer(node(false, node)).process();
             progress("go");
         }
         while (nodesAtNewestLevel() < NODES) {
             progress("go");
         }
         gateway.process().close();
-        stage.awaitRole(role(false, "gateway"));
+        stage.awaitServer(role(false, "gateway"));
 
         stopLoadAndReadItsWrites("aeron:ipc", aeron);
         Programs.fencegate("", "renew", ticket, "--sequencer=" + endpoints);
@@ -106,7 +106,7 @@ class RollingUpgradeTest {
         final ChildProcess downgraded = node(true, 0);
         final String end = assertThrows(
                         CommandException.class,
-                        () -> stage.awaitRole(downgraded).process().await(TIMEOUT_MS))
+                        () -> stage.awaitServer(downgraded).process().await(TIMEOUT_MS))
                 .getMessage();
         assertFalse(downgraded.isAlive(), end);
         assertTrue(end.contains("onSessionMessage"), end);
@@ -123,7 +123,7 @@ class RollingUpgradeTest {
         final ChildProcess[] gateways =
                 IntStream.range(0, NODES).mapToObj(node -> member(true, node)).toArray(ChildProcess[]::new);
         final String channel = awaitAll(gateways).endpoint(Settings.CLIENT_GATEWAY_CHANNEL);
-        final String aeron = stage.awaitRole(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
+        final String aeron = stage.awaitServer(role(true, "driver")).endpoint(Settings.CLIENT_AERON_DIRECTORY);
         load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, channel, "true"));
         progress("go");
         final String ticket = Programs.fencegate("", "acquire", "by-new-client", "--ttl=1h", "--sequencer=" + endpoints)
@@ -260,6 +260,6 @@ class RollingUpgradeTest {
         if (isReleased) {
             command.addAll(0, List.of("-cp", release + "/gateway/app/target/lib/*:target/test-classes"));
         }
-        return stage.launchActor(name, ChildProcess.flags(), command);
+        return stage.launchWorker(name, ChildProcess.flags(), command);
     }
 }

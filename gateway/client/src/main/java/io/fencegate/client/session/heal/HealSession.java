@@ -65,25 +65,25 @@ public final class HealSession {
             state = HealState.TIMED_OUT;
             return null;
         }
-        final LeaseCommand answered = command;
+        final LeaseCommand completed = command;
         switch (state) {
-            case DESCRIBING -> onDescribed(answered.answer());
-            case RAISING -> onRaised(answered.answer().verdict());
-            case RELEASING -> onReleased(answered.answer());
-            default -> onAcquired(answered.answer());
+            case DESCRIBING -> onDescribed(completed.answer());
+            case RAISING -> onRaised(completed.answer().verdict());
+            case RELEASING -> onReleased(completed.answer());
+            default -> onAcquired(completed.answer());
         }
-        return command == answered ? null : command;
+        return command == completed ? null : command;
     }
 
-    private void onDescribed(final LeaseAnswer answer) {
-        final LeaseState found = answer.state();
+    private void onDescribed(final LeaseAnswer response) {
+        final LeaseState found = response.state();
         if (found == null) {
             state = HealState.REFUSED;
         } else if (found.holder() == grant.clientId() && found.token() == grant.token()) {
             state = HealState.RAISING;
             command = LeaseCommand.raiseFloor(grant.clientId(), requestIds.next(), grant.resource(), fence);
         } else {
-            lose(LeaseEnd.UNKNOWN, found.token(), found.holder());
+            markLost(LeaseEnd.UNKNOWN, found.token(), found.holder());
         }
     }
 
@@ -100,28 +100,28 @@ public final class HealSession {
         }
     }
 
-    private void onReleased(final LeaseAnswer answer) {
-        if (answer.verdict() == LeaseVerdict.RELEASED) {
+    private void onReleased(final LeaseAnswer response) {
+        if (response.verdict() == LeaseVerdict.RELEASED) {
             state = HealState.ACQUIRING;
             command = LeaseCommand.acquire(grant.clientId(), requestIds.next(), grant.resource(), grant.ttlMs(), 0);
-        } else if (answer.verdict() == LeaseVerdict.LEASE_LOST) {
-            lose(answer.end(), answer.token(), answer.holder());
+        } else if (response.verdict() == LeaseVerdict.LEASE_LOST) {
+            markLost(response.end(), response.token(), response.holder());
         } else {
             state = HealState.REFUSED;
         }
     }
 
-    private void onAcquired(final LeaseAnswer answer) {
-        if (answer.verdict() == LeaseVerdict.GRANTED) {
+    private void onAcquired(final LeaseAnswer response) {
+        if (response.verdict() == LeaseVerdict.GRANTED) {
             state = HealState.HEALED;
-        } else if (answer.verdict() == LeaseVerdict.DENIED) {
-            lose(LeaseEnd.RELEASED, answer.token(), answer.holder());
+        } else if (response.verdict() == LeaseVerdict.DENIED) {
+            markLost(LeaseEnd.RELEASED, response.token(), response.holder());
         } else {
             state = HealState.REFUSED;
         }
     }
 
-    private void lose(final LeaseEnd end, final long currentToken, final long currentHolder) {
+    private void markLost(final LeaseEnd end, final long currentToken, final long currentHolder) {
         state = HealState.LOST;
         loss = new LeaseLoss(grant.resource(), grant.token(), end, currentToken, currentHolder);
     }
@@ -155,7 +155,7 @@ public final class HealSession {
         if (state != HealState.HEALED) {
             return null;
         }
-        final LeaseAnswer answer = command.answer();
-        return new Grant(grant.resource(), answer.token(), grant.clientId(), answer.ttlMs(), answer.seal());
+        final LeaseAnswer response = command.answer();
+        return new Grant(grant.resource(), response.token(), grant.clientId(), response.ttlMs(), response.seal());
     }
 }

@@ -79,7 +79,7 @@ public final class LeaderSearch {
         } else if (member.state == State.NOT_LEADING && nowNs - member.respondedNs >= intervalNs) {
             port.repeatHello(index);
             member.await(nowNs);
-        } else if (member.state == State.ASKING && member.timeout.isLate(nowNs)) {
+        } else if (member.state == State.AWAITING_RESPONSE && member.timeout.isLate(nowNs)) {
             // A restarted member never responds on its predecessor's connection.
             port.disconnect(index);
             member.state = State.DISCONNECTED;
@@ -93,7 +93,7 @@ public final class LeaderSearch {
     /** The member has refused a Hello with {@code RECOVERING}. */
     public void onNotLeading(final int index, final long nowNs) {
         final Member member = members[index];
-        if (member.state == State.ASKING) {
+        if (member.state == State.AWAITING_RESPONSE) {
             member.state = State.NOT_LEADING;
             member.verdict = Verdict.RECOVERING;
             member.hasResponded = true;
@@ -167,7 +167,7 @@ public final class LeaderSearch {
 
     private enum State {
         DISCONNECTED,
-        ASKING,
+        AWAITING_RESPONSE,
         NOT_LEADING
     }
 
@@ -194,7 +194,7 @@ public final class LeaderSearch {
         }
 
         void await(final long nowNs) {
-            state = State.ASKING;
+            state = State.AWAITING_RESPONSE;
             timeout.next(nowNs);
         }
 

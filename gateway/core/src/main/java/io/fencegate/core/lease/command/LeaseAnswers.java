@@ -30,9 +30,9 @@ public interface LeaseAnswers {
     /**
      * The acquire is waiting.
      *
-     * @param place its position in the queue, from 1
+     * @param queuePosition its position in the queue, from 1
      */
-    void onQueued(long clientId, long requestId, int place);
+    void onQueued(long clientId, long requestId, int queuePosition);
 
     /**
      * Another client holds the lease.

@@ -33,18 +33,18 @@ public final class LeaseCommand {
         waitRequestId = 0;
         provenClientId = 0;
         proof = 0;
-        return terms(0, 0, 0);
+        return arguments(0, 0, 0);
     }
 
     /** Sets the principal of the command's session. */
-    public LeaseCommand by(final Principal asking) {
-        principal = asking;
+    public LeaseCommand by(final Principal sessionPrincipal) {
+        principal = sessionPrincipal;
         return this;
     }
 
     /** Sets the label that the session sent for this client, which may be empty. */
-    public LeaseCommand label(final Label given) {
-        label = given;
+    public LeaseCommand label(final Label sessionLabel) {
+        label = sessionLabel;
         return this;
     }
 
@@ -52,7 +52,7 @@ public final class LeaseCommand {
         return label;
     }
 
-    public LeaseCommand terms(final long token, final long ttlMs, final long waitMs) {
+    public LeaseCommand arguments(final long token, final long ttlMs, final long waitMs) {
         this.token = token;
         this.ttlMs = ttlMs;
         this.waitMs = waitMs;

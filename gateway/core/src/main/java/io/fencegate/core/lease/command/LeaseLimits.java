@@ -93,9 +93,9 @@ public record LeaseLimits(
     }
 
     private static void check(final ToLongFunction<LeaseLimit> values) {
-        final String flaw = LeaseLimit.flaw(values);
-        if (flaw != null) {
-            throw new IllegalArgumentException(flaw);
+        final String error = LeaseLimit.flaw(values);
+        if (error != null) {
+            throw new IllegalArgumentException(error);
         }
     }
 }

@@ -16,7 +16,7 @@ public final class LeasePage {
     private final UnsafeBuffer prefix = new UnsafeBuffer(EMPTY);
     private final UnsafeBuffer after = new UnsafeBuffer(EMPTY);
     private int leasesMax;
-    private int looksMax;
+    private int scansMax;
 
     /** Selects the names with this prefix; all names if it is empty. */
     public LeasePage prefix(final DirectBuffer buffer, final int offset, final int length) {
@@ -34,11 +34,11 @@ public final class LeasePage {
      * Sets the page's limits.
      *
      * @param leasesMax the most leases to return, from 0
-     * @param looksMax the most leases to scan, live or expired, from 1
+     * @param scansMax the most leases to scan, live or expired, from 1
      */
-    public LeasePage atMost(final int leasesMax, final int looksMax) {
+    public LeasePage atMost(final int leasesMax, final int scansMax) {
         this.leasesMax = leasesMax;
-        this.looksMax = looksMax;
+        this.scansMax = scansMax;
         return this;
     }
 
@@ -54,7 +54,7 @@ public final class LeasePage {
         return leasesMax;
     }
 
-    public int looksMax() {
-        return looksMax;
+    public int scansMax() {
+        return scansMax;
     }
 }

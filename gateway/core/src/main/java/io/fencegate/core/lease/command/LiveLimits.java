@@ -10,17 +10,17 @@ import io.fencegate.core.grant.LeaseVerdict;
  * <p>Deterministic; not thread-safe.
  */
 public final class LiveLimits {
-    private LeaseLimits now;
+    private LeaseLimits current;
     private long revision;
     private long lastClientId;
     private long lastRequestId;
 
-    public LiveLimits(final LeaseLimits first) {
-        now = first;
+    public LiveLimits(final LeaseLimits initial) {
+        current = initial;
     }
 
-    public LeaseLimits now() {
-        return now;
+    public LeaseLimits current() {
+        return current;
     }
 
     /** Returns the number of changes; 0 for the initial limits. */
@@ -48,7 +48,7 @@ public final class LiveLimits {
     public LeaseVerdict change(final LimitChange change) {
         if (revision > 0 && change.clientId() == lastClientId && change.requestId() == lastRequestId) {
             final boolean isSame =
-                    change.revisionExpected() == revision - 1 && change.values().equals(LeaseLimit.all(now::valueOf));
+                    change.revisionExpected() == revision - 1 && change.values().equals(LeaseLimit.all(current::valueOf));
             return isSame ? null : LeaseVerdict.REQUEST_MISMATCH;
         }
         if (change.revisionExpected() != revision) {
@@ -57,7 +57,7 @@ public final class LiveLimits {
         if (LeaseLimit.flaw(change.values()::get) != null) {
             return LeaseVerdict.LIMIT_OUT_OF_RANGE;
         }
-        now = LeaseLimits.of(change.values()::get);
+        current = LeaseLimits.of(change.values()::get);
         revision++;
         lastClientId = change.clientId();
         lastRequestId = change.requestId();
@@ -75,7 +75,7 @@ public final class LiveLimits {
             throw new IllegalStateException(
                     "invalid limits revision in the snapshot: revision=" + snapshotRevision + " before=" + revision);
         }
-        now = limits;
+        current = limits;
         revision = snapshotRevision;
         lastClientId = clientId;
         lastRequestId = requestId;

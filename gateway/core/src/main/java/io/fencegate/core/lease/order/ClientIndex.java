@@ -12,11 +12,11 @@ import org.agrona.collections.Long2ObjectHashMap;
  * @param <V> the state of one client
  */
 public final class ClientIndex<V> {
-    private static final int CLIENTS_FEW = 1 << 15;
+    private static final int INCREMENTAL_GROWTH_MAX = 1 << 15;
     private static final float LOAD_FACTOR = 0.6f;
 
     private Long2ObjectHashMap<V> clients = new Long2ObjectHashMap<>();
-    private int room = CLIENTS_FEW;
+    private int capacity = INCREMENTAL_GROWTH_MAX;
 
     /** Returns a client's state, or null. */
     public V find(final long clientId) {
@@ -28,11 +28,11 @@ public final class ClientIndex<V> {
      *
      * @param clientsMax the current client limit, used only for sizing
      */
-    public void add(final long clientId, final V known, final int clientsMax) {
-        if (clients.size() == room) {
-            makeRoom(clientsMax);
+    public void add(final long clientId, final V state, final int clientsMax) {
+        if (clients.size() == capacity) {
+            grow(clientsMax);
         }
-        clients.put(clientId, known);
+        clients.put(clientId, state);
     }
 
     public void remove(final long clientId) {
@@ -55,9 +55,9 @@ public final class ClientIndex<V> {
     }
 
     /** Grows to the limit, or to twice the current size if the limit is already reached. */
-    private void makeRoom(final int clientsMax) {
-        room = clients.size() < clientsMax ? clientsMax : 2 * clients.size();
-        final Long2ObjectHashMap<V> all = new Long2ObjectHashMap<>((int) (room / LOAD_FACTOR) + 1, LOAD_FACTOR);
+    private void grow(final int clientsMax) {
+        capacity = clients.size() < clientsMax ? clientsMax : 2 * clients.size();
+        final Long2ObjectHashMap<V> all = new Long2ObjectHashMap<>((int) (capacity / LOAD_FACTOR) + 1, LOAD_FACTOR);
         clients.forEachLong(all::put);
         clients = all;
     }

@@ -23,7 +23,7 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
         }
         entry.slot(size);
         heap[size++] = entry;
-        rise(entry);
+        siftUp(entry);
     }
 
     /** Removes an entry, which must be in this queue. */
@@ -31,7 +31,7 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
         final Entry moved = heap[--size];
         heap[size] = null;
         if (moved != entry) {
-            place(moved, entry.slot());
+            put(moved, entry.slot());
             restoreOrder(moved);
         }
     }
@@ -43,8 +43,8 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
 
     /** Returns the entry that expired first, without removing it, or null if none has expired. */
     @SuppressWarnings("unchecked")
-    public E firstOver(final long logTimeMs) {
-        return size > 0 && heap[0].isOver(logTimeMs) ? (E) heap[0] : null;
+    public E firstExpired(final long logTimeMs) {
+        return size > 0 && heap[0].isExpired(logTimeMs) ? (E) heap[0] : null;
     }
 
     public int size() {
@@ -52,44 +52,44 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
     }
 
     private void restoreOrder(final Entry entry) {
-        rise(entry);
-        sink(entry);
+        siftUp(entry);
+        siftDown(entry);
     }
 
-    private void rise(final Entry entry) {
+    private void siftUp(final Entry entry) {
         int slot = entry.slot();
         while (slot > 0) {
             final Entry parent = heap[(slot - 1) >>> 1];
             if (!isBefore(entry, parent)) {
                 break;
             }
-            final int above = parent.slot();
-            place(parent, slot);
-            slot = above;
+            final int parentSlot = parent.slot();
+            put(parent, slot);
+            slot = parentSlot;
         }
-        place(entry, slot);
+        put(entry, slot);
     }
 
-    private void sink(final Entry entry) {
+    private void siftDown(final Entry entry) {
         int slot = entry.slot();
         while (true) {
-            int below = 2 * slot + 1;
-            if (below >= size) {
+            int child = 2 * slot + 1;
+            if (child >= size) {
                 break;
             }
-            if (below + 1 < size && isBefore(heap[below + 1], heap[below])) {
-                below++;
+            if (child + 1 < size && isBefore(heap[child + 1], heap[child])) {
+                child++;
             }
-            if (!isBefore(heap[below], entry)) {
+            if (!isBefore(heap[child], entry)) {
                 break;
             }
-            place(heap[below], slot);
-            slot = below;
+            put(heap[child], slot);
+            slot = child;
         }
-        place(entry, slot);
+        put(entry, slot);
     }
 
-    private void place(final Entry entry, final int slot) {
+    private void put(final Entry entry, final int slot) {
         heap[slot] = entry;
         entry.slot(slot);
     }
@@ -113,7 +113,7 @@ public final class ExpiryQueue<E extends ExpiryQueue.Entry> {
         void slot(int slot);
 
         /** Returns whether the deadline has been reached. */
-        default boolean isOver(final long logTimeMs) {
+        default boolean isExpired(final long logTimeMs) {
             return deadlineMs() <= logTimeMs;
         }
     }

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Name extends UnsafeBuffer {
     private final NamePool pool;
     private final byte[] slot;
-    private int holders;
+    private int referenceCount;
     private Name nextFree;
 
     Name(final NamePool pool, final int slotLength) {
@@ -21,15 +21,15 @@ public final class Name extends UnsafeBuffer {
     }
 
     /** Adds a reference, and returns this name. */
-    public Name hold() {
-        holders++;
+    public Name retain() {
+        referenceCount++;
         return this;
     }
 
     /** Drops a reference. */
-    public void letGo() {
-        if (--holders == 0) {
-            pool.take(this);
+    public void release() {
+        if (--referenceCount == 0) {
+            pool.recycle(this);
         }
     }
 

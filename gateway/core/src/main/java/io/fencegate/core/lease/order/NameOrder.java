@@ -15,11 +15,11 @@ public final class NameOrder {
      */
     public static int compare(final DirectBuffer one, final DirectBuffer other) {
         final int length = Math.min(one.capacity(), other.capacity());
-        int begin = 0;
-        while (begin + Long.BYTES <= length && one.getLong(begin) == other.getLong(begin)) {
-            begin += Long.BYTES; // Neighbouring names mostly share a prefix.
+        int start = 0;
+        while (start + Long.BYTES <= length && one.getLong(start) == other.getLong(start)) {
+            start += Long.BYTES; // Neighbouring names mostly share a prefix.
         }
-        for (int i = begin; i < length; i++) {
+        for (int i = start; i < length; i++) {
             final int difference = (one.getByte(i) & 0xFF) - (other.getByte(i) & 0xFF);
             if (difference != 0) {
                 return difference;

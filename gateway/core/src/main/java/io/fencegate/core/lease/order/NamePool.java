@@ -25,28 +25,28 @@ public final class NamePool {
      * @throws IllegalArgumentException if it is longer than 128 bytes
      */
     public Name copy(final DirectBuffer buffer, final int offset, final int length) {
-        final int slots = slotsFor(length);
-        final Name known = free[slots];
+        final int sizeClass = sizeClassOf(length);
+        final Name pooled = free[sizeClass];
         final Name name;
-        if (known == null) {
-            name = new Name(this, SLOT_LENGTHS[slots]);
+        if (pooled == null) {
+            name = new Name(this, SLOT_LENGTHS[sizeClass]);
         } else {
-            name = known;
-            free[slots] = known.nextFree();
-            known.nextFree(null);
+            name = pooled;
+            free[sizeClass] = pooled.nextFree();
+            pooled.nextFree(null);
         }
         name.resize(length).putBytes(0, buffer, offset, length);
         return name;
     }
 
     /** Takes back a name that has no references left. */
-    void take(final Name name) {
-        final int slots = slotsFor(name.slotLength());
-        name.nextFree(free[slots]);
-        free[slots] = name;
+    void recycle(final Name name) {
+        final int sizeClass = sizeClassOf(name.slotLength());
+        name.nextFree(free[sizeClass]);
+        free[sizeClass] = name;
     }
 
-    private static int slotsFor(final int length) {
+    private static int sizeClassOf(final int length) {
         for (int i = 0; i < SLOT_LENGTHS.length; i++) {
             if (length <= SLOT_LENGTHS[i]) {
                 return i;

@@ -22,11 +22,11 @@ public final class NameTree<E extends NameTree.Node<E>> {
     public E find(final DirectBuffer name) {
         E node = root;
         while (node != null) {
-            final int side = NameOrder.compare(name, node.name());
-            if (side == 0) {
+            final int comparison = NameOrder.compare(name, node.name());
+            if (comparison == 0) {
                 return node;
             }
-            node = side < 0 ? node.left : node.right;
+            node = comparison < 0 ? node.left : node.right;
         }
         return null;
     }
@@ -45,8 +45,8 @@ public final class NameTree<E extends NameTree.Node<E>> {
         E found = null;
         E node = root;
         while (node != null) {
-            final int side = NameOrder.compare(name, node.name());
-            if (side < 0 || (side == 0 && isIncluded)) {
+            final int comparison = NameOrder.compare(name, node.name());
+            if (comparison < 0 || (comparison == 0 && isIncluded)) {
                 found = node;
                 node = node.left;
             } else {
@@ -97,15 +97,15 @@ public final class NameTree<E extends NameTree.Node<E>> {
     public void remove(final E element) {
         final E lowest;
         if (element.left != null && element.right != null) {
-            final E heir = leftmost(element.right);
-            lowest = heir.parent == element ? heir : heir.parent;
-            if (lowest != heir) {
-                replace(heir, heir.right);
-                adopt(heir, element.right, false);
+            final E successor = leftmost(element.right);
+            lowest = successor.parent == element ? successor : successor.parent;
+            if (lowest != successor) {
+                replace(successor, successor.right);
+                setChild(successor, element.right, false);
             }
-            replace(element, heir);
-            adopt(heir, element.left, true);
-            heir.height = element.height;
+            replace(element, successor);
+            setChild(successor, element.left, true);
+            successor.height = element.height;
         } else {
             lowest = element.parent;
             replace(element, element.left == null ? element.right : element.left);
@@ -122,20 +122,20 @@ public final class NameTree<E extends NameTree.Node<E>> {
         E node = changed;
         while (node != null) {
             final int heightBefore = node.height;
-            final int slope = height(node.left) - height(node.right);
+            final int balanceFactor = height(node.left) - height(node.right);
             E top = node;
-            if (slope > 1) {
+            if (balanceFactor > 1) {
                 if (height(node.left.left) < height(node.left.right)) {
                     rotateLeft(node.left);
                 }
                 top = rotateRight(node);
-            } else if (slope < -1) {
+            } else if (balanceFactor < -1) {
                 if (height(node.right.right) < height(node.right.left)) {
                     rotateRight(node.right);
                 }
                 top = rotateLeft(node);
             } else {
-                measure(node);
+                updateHeight(node);
             }
             if (top.height == heightBefore) {
                 return;
@@ -147,20 +147,20 @@ public final class NameTree<E extends NameTree.Node<E>> {
     private E rotateLeft(final E node) {
         final E top = node.right;
         replace(node, top);
-        adopt(node, top.left, false);
-        adopt(top, node, true);
-        measure(node);
-        measure(top);
+        setChild(node, top.left, false);
+        setChild(top, node, true);
+        updateHeight(node);
+        updateHeight(top);
         return top;
     }
 
     private E rotateRight(final E node) {
         final E top = node.left;
         replace(node, top);
-        adopt(node, top.right, true);
-        adopt(top, node, false);
-        measure(node);
-        measure(top);
+        setChild(node, top.right, true);
+        setChild(top, node, false);
+        updateHeight(node);
+        updateHeight(top);
         return top;
     }
 
@@ -179,7 +179,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         }
     }
 
-    private static <E extends Node<E>> void adopt(final E parent, final E child, final boolean isLeft) {
+    private static <E extends Node<E>> void setChild(final E parent, final E child, final boolean isLeft) {
         if (isLeft) {
             parent.left = child;
         } else {
@@ -190,7 +190,7 @@ public final class NameTree<E extends NameTree.Node<E>> {
         }
     }
 
-    private static <E extends Node<E>> void measure(final E node) {
+    private static <E extends Node<E>> void updateHeight(final E node) {
         node.height = 1 + Math.max(height(node.left), height(node.right));
     }
 

@@ -91,16 +91,16 @@ public final class TokenSequence {
             return LeaseVerdict.TOKENS_EXHAUSTED;
         }
         // After a term's last serial, the next token is the first of the next term.
-        final boolean isTermOver = serial == Token.SERIAL_MAX;
-        final long nextTerm = leadershipTermId + termOffset + (isTermOver ? 1 : 0);
-        final long nextSerial = isTermOver ? 1 : serial + 1;
-        final long behind = Token.term(token) - nextTerm;
+        final boolean isTermExhausted = serial == Token.SERIAL_MAX;
+        final long nextTerm = leadershipTermId + termOffset + (isTermExhausted ? 1 : 0);
+        final long nextSerial = isTermExhausted ? 1 : serial + 1;
+        final long termGap = Token.term(token) - nextTerm;
         final boolean isSerialAbove = nextSerial > Token.serial(token);
-        if (behind < 0 || behind == 0 && isSerialAbove) {
+        if (termGap < 0 || termGap == 0 && isSerialAbove) {
             return LeaseVerdict.FLOOR_KEPT;
         }
-        final boolean isLevelEnough = behind % TERM_OFFSET_STEP == 0 && isSerialAbove;
-        final long raisedBy = (behind / TERM_OFFSET_STEP + (isLevelEnough ? 0 : 1)) * TERM_OFFSET_STEP;
+        final boolean isEqualTermEnough = termGap % TERM_OFFSET_STEP == 0 && isSerialAbove;
+        final long raisedBy = (termGap / TERM_OFFSET_STEP + (isEqualTermEnough ? 0 : 1)) * TERM_OFFSET_STEP;
         if (nextTerm + raisedBy > Token.TERM_MAX) {
             return LeaseVerdict.TOKENS_EXHAUSTED;
         }

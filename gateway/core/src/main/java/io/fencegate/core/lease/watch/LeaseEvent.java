@@ -17,18 +17,18 @@ public final class LeaseEvent {
     private long remainingMs;
     private DirectBuffer name;
 
-    LeaseEvent at(final long revision) {
+    LeaseEvent withRevision(final long revision) {
         this.revision = revision;
         return this;
     }
 
-    LeaseEvent what(final LeaseEventKind kind, final DirectBuffer name) {
+    LeaseEvent withKind(final LeaseEventKind kind, final DirectBuffer name) {
         this.kind = kind;
         this.name = name;
         return this;
     }
 
-    LeaseEvent whose(final long holder, final long token, final long remainingMs) {
+    LeaseEvent withLease(final long holder, final long token, final long remainingMs) {
         this.holder = holder;
         this.token = token;
         this.remainingMs = remainingMs;

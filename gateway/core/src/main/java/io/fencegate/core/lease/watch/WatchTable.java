@@ -23,7 +23,7 @@ public final class WatchTable {
     private final LeaseEvent event = new LeaseEvent();
     private long numberLast;
     private long revision;
-    private long told;
+    private long eventsSent;
 
     public WatchTable(final LiveLimits limits, final LeaseEvents events) {
         this.limits = limits;
@@ -60,9 +60,9 @@ public final class WatchTable {
     }
 
     /** Ends a watch if it exists. Returns false, and keeps the watch, if it is another principal's. */
-    public boolean unwatch(final long clientId, final long requestId, final Principal asking) {
+    public boolean unwatch(final long clientId, final long requestId, final Principal requester) {
         final Watch watch = find(clientId, requestId);
-        if (watch != null && !watch.principal().equals(asking)) {
+        if (watch != null && !watch.principal().equals(requester)) {
             return false;
         }
         if (watch != null) {
@@ -84,7 +84,7 @@ public final class WatchTable {
     }
 
     /** Counts a lease event, and sends it to the matching watches. */
-    public void tell(
+    public void publish(
             final LeaseEventKind kind,
             final long holder,
             final long token,
@@ -94,11 +94,11 @@ public final class WatchTable {
         if (watches.size() == 0) {
             return;
         }
-        event.at(revision).what(kind, name).whose(holder, token, remainingMs);
+        event.withRevision(revision).withKind(kind, name).withLease(holder, token, remainingMs);
         for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
             if (NameOrder.startsWith(name, watch.prefix())) {
                 events.onEvent(watch, event);
-                told++;
+                eventsSent++;
             }
         }
     }
@@ -125,8 +125,8 @@ public final class WatchTable {
     }
 
     /** Returns how many events this table has sent to watches, as a measure of work. */
-    public long told() {
-        return told;
+    public long eventsSent() {
+        return eventsSent;
     }
 
     /** Returns the number of lease events so far. */
@@ -177,14 +177,14 @@ public final class WatchTable {
         if (known != null && known.sessionId() == sessionId) {
             return true;
         }
-        if (known == null && watches.size() >= limits.now().watches()) {
+        if (known == null && watches.size() >= limits.current().watches()) {
             return false;
         }
-        int standing = 0;
+        int sessionWatches = 0;
         for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
-            standing += watch.sessionId() == sessionId ? 1 : 0;
+            sessionWatches += watch.sessionId() == sessionId ? 1 : 0;
         }
-        return standing < limits.now().watchesPerSession();
+        return sessionWatches < limits.current().watchesPerSession();
     }
 
     private Watch add(final long number, final LeaseCommand command, final long sessionId) {

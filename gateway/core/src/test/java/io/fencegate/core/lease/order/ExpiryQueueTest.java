@@ -18,8 +18,8 @@ final class ExpiryQueueTest {
     void nothingIsOverBeforeItsDeadline() {
         queue.add(new Due(100, 1));
 
-        assertNull(queue.firstOver(99));
-        assertEquals(1, queue.firstOver(100).order);
+        assertNull(queue.firstExpired(99));
+        assertEquals(1, queue.firstExpired(100).order);
     }
 
     @Test
@@ -40,7 +40,7 @@ final class ExpiryQueueTest {
                 queue.remove(sorted.remove(random.nextInt(sorted.size())));
             }
             sorted.sort(Comparator.comparingLong((Due due) -> due.deadlineMs).thenComparingLong(due -> due.order));
-            assertSame(sorted.isEmpty() ? null : sorted.get(0), queue.firstOver(50));
+            assertSame(sorted.isEmpty() ? null : sorted.get(0), queue.firstExpired(50));
             assertEquals(sorted.size(), queue.size());
         }
     }

@@ -22,13 +22,13 @@ final class NamePoolTest {
 
     @Test
     void aSlotServesAnotherNameOnceTheLastHolderLetGo() {
-        final Name first = name('a', 33).hold().hold();
-        first.letGo();
-        final Name second = name('b', 33).hold();
+        final Name first = name('a', 33).retain().retain();
+        first.release();
+        final Name second = name('b', 33).retain();
         assertNotSame(first, second);
         assertHolds(first, 'a', 33);
 
-        first.letGo();
+        first.release();
 
         final Name third = name('c', 64);
         assertSame(first, third);
@@ -47,14 +47,14 @@ final class NamePoolTest {
             if (held.size() < 50 && (held.isEmpty() || random.nextBoolean())) {
                 final int length = random.nextInt(129);
                 final char letter = (char) ('a' + random.nextInt(26));
-                held.add(name(letter, length).hold());
+                held.add(name(letter, length).retain());
                 lengths.add(length);
                 letters.add(letter);
                 slots.add(held.get(held.size() - 1));
             } else {
                 final int which = random.nextInt(held.size());
                 assertHolds(held.get(which), letters.remove(which), lengths.remove(which));
-                held.remove(which).letGo();
+                held.remove(which).release();
             }
         }
         assertTrue(slots.size() <= 3 * 50, "slots=" + slots.size());

@@ -88,7 +88,7 @@ public final class Gateway implements AutoCloseable {
             settings.put(Settings.GATEWAY_MEMBERS.name(), join(member -> endpoint(member, 0)));
         } else {
             settings.put(Settings.GATEWAY_UDP_REQUESTS.name(), endpoint(0, 0));
-            settings.put(Settings.GATEWAY_UDP_ANSWERS.name(), endpoint(0, 1));
+            settings.put(Settings.GATEWAY_UDP_RESPONSES.name(), endpoint(0, 1));
         }
         return settings.entrySet().stream()
                 .flatMap(setting -> Stream.of("--set", setting.getKey() + "=" + setting.getValue()))

@@ -65,7 +65,7 @@ public final class GatewayHost implements AutoCloseable {
         this.settings.addAll(settings);
         this.settings.add(Settings.JOURNAL_SEGMENT_LENGTH.name() + "=" + SEGMENT_LENGTH);
         this.settings.add(Settings.SEAL_KEY_FILE.name() + "=" + keyFile);
-        driver = Drivers.launchOwn(Configuration.of(Settings.own(), List.of()));
+        driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()));
         driverFile = IoUtil.mapExistingFile(new File(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE), "cnc");
     }
 
@@ -101,7 +101,7 @@ public final class GatewayHost implements AutoCloseable {
             final List<String> main = new ArrayList<>(
                     List.of(StandbyGateway.class.getName(), stage.directory().toString(), aeronDirectory()));
             main.addAll(settings);
-            standby = stage.launchActor("gateway", flags, main);
+            standby = stage.launchWorker("gateway", flags, main);
         }
     }
 

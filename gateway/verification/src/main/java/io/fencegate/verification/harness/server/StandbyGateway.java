@@ -52,7 +52,7 @@ final class StandbyGateway {
      * @throws IOException if standard input cannot be read
      */
     public static void main(final String[] args) throws IOException {
-        FailStop.guardThreads();
+        FailStop.haltOnUncaughtException();
         final List<String> settings = new ArrayList<>(Arrays.asList(args).subList(2, args.length));
         System.out.println(STANDBY);
         final String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
@@ -61,9 +61,9 @@ final class StandbyGateway {
         }
         final Floor floor = line.startsWith(OLD) ? Floor.UNTOLD : Floor.NONE;
         settings.add(Settings.JOURNAL_DIRECTORY.name() + "=" + line.substring(line.indexOf(' ') + 1));
-        try (Lifetime lifetime = Lifetime.begin();
-                Assembly assembly = new Assembly(lifetime::isOver)) {
-            lifetime.endWith(System.in);
+        try (Lifetime lifetime = Lifetime.install();
+                Assembly assembly = new Assembly(lifetime::isRequested)) {
+            lifetime.requestAtEndOf(System.in);
             serve(
                     Configuration.of(Settings.own(), List.of(Source.texts("laboratory", settings))),
                     floor,
@@ -73,7 +73,7 @@ final class StandbyGateway {
                 lifetime.await();
             }
         } catch (final CommandException refused) {
-            FailStop.stop(refused.exitCode(), "the gateway does not start:", refused);
+            FailStop.halt(refused.exitCode(), "the gateway does not start:", refused);
         }
     }
 

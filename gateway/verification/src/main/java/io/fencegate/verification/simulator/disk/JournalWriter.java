@@ -180,7 +180,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
     // ---- the line ---------------------------------------------------------------------------------------------------
 
     @Override
-    public void onTurn(final long epochNs) {
+    public void onDutyCycle(final long epochNs) {
         // Times of records decide nothing.
     }
 
@@ -273,7 +273,7 @@ public final class JournalWriter implements Recorder, SyncProgress {
     }
 
     @Override
-    public void want(final long wanted) {
+    public void requestSync(final long wanted) {
         // The sync agent of this world looks for itself.
     }
 

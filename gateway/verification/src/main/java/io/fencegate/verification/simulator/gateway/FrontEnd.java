@@ -65,13 +65,13 @@ public final class FrontEnd {
 
     /** Begins to serve. @param rules that decide requests @param nowNs the process's clock */
     public void serve(final GatewayRules rules, final long nowNs) {
-        duty.law(rules, nowNs);
+        duty.setRules(rules, nowNs);
     }
 
     /** Ends all sessions without their pending responses, and refuses new ones. @param nowNs the process's clock */
     public void standBy(final long nowNs) {
         duty.endSessions(SessionEnd.NOT_LEADER);
-        duty.law(new RecoveringRules(this::send, verdicts), nowNs);
+        duty.setRules(new RecoveringRules(this::send, verdicts), nowNs);
     }
 
     /** Drops all connections, because the process has died. */
@@ -103,10 +103,10 @@ public final class FrontEnd {
 
     /** Runs one duty cycle. @param nowNs the process's clock */
     public void doWork(final long nowNs) {
-        duty.beginTurn(nowNs, nowNs);
+        duty.startCycle(nowNs, nowNs);
         duty.serve();
-        if (duty.isTendingDue()) {
-            duty.tendSessions();
+        if (duty.isSessionCheckDue()) {
+            duty.checkSessions();
         }
     }
 

@@ -51,7 +51,7 @@ final class SimulatedCaller implements Caller {
         while (count < Math.min(limit, frontEnd.requestsPerTurn())
                 && session.isRead()
                 && !requests.isEmpty()
-                && intake.takes(templateId(requests.peek()))) {
+                && intake.accepts(templateId(requests.peek()))) {
             frontEnd.serves(requests.peek());
             dispatch(requests.poll(), frontEnd.requests());
             count++;
@@ -92,12 +92,12 @@ final class SimulatedCaller implements Caller {
     }
 
     @Override
-    public boolean isGone() {
+    public boolean isClosed() {
         return false;
     }
 
     @Override
-    public void turnTo() {
+    public void selectForResponses() {
         frontEnd.turnTo(this);
     }
 

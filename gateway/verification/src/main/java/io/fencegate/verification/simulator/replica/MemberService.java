@@ -57,7 +57,7 @@ final class MemberService implements AutoCloseable {
         sealer = Sealer.of(gateway.keys().read());
         fences = new OffHeapFenceTable(gateway.resourcesMax(), NAME_BYTES_MAX, gateway.payloadLengthMax(), memberId);
         memory = new LeaderMemory(
-                fences.newTwin(),
+                fences.newEmptyCopy(),
                 ThreadBuffers.get().proposals(memberId, context.settings().bufferSlack()));
     }
 

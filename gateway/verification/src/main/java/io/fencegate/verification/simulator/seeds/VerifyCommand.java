@@ -92,9 +92,9 @@ public final class VerifyCommand implements Callable<Integer> {
         final SeedRun run = new SeedRun(this::plan, from, seeds);
         run.start(threads);
         while (!run.await(PROGRESS_MS)) {
-            terminal.say(rate(run.tally(), beginNs));
+            terminal.printNotice(rate(run.tally(), beginNs));
         }
-        terminal.say(rate(run.tally(), beginNs));
+        terminal.printNotice(rate(run.tally(), beginNs));
         final Judgement broken = run.broken();
         keep(broken);
         print(run.tally(), broken);
@@ -129,7 +129,7 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new UncheckedIOException("history cannot be written: file=" + keep, e);
         }
-        terminal.say("kept file=" + keep);
+        terminal.printNotice("kept file=" + keep);
     }
 
     private void print(final SeedTally tally, final Judgement broken) {
@@ -152,7 +152,7 @@ public final class VerifyCommand implements Callable<Integer> {
             table(tally).forEach(terminal::print);
         }
         if (broken != null) {
-            BreachReport.of(broken).forEach(output.json() ? terminal::complain : terminal::print);
+            BreachReport.of(broken).forEach(output.json() ? terminal::printError : terminal::print);
         }
     }
 

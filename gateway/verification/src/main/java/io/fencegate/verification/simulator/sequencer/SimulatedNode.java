@@ -102,7 +102,7 @@ final class SimulatedNode extends Actor {
         for (final byte[] bytes : snapshot.records()) {
             adapter.onRecord(new UnsafeBuffer(bytes), 0, bytes.length);
         }
-        if (!adapter.isWhole()) {
+        if (!adapter.isComplete()) {
             throw new IllegalStateException("a node's own snapshot is not whole: applied=" + applied);
         }
         snapshot.routes().forEach((id, route) -> context.sessions().put(id, new NodeSession(this, id, route)));
@@ -224,7 +224,7 @@ final class SimulatedNode extends Actor {
 
     /** The whole state, as the service tells it. */
     NodeSnapshot takeSnapshot() {
-        return capture(service::tell);
+        return capture(service::writeState);
     }
 
     private NodeSnapshot capture(final Consumer<RecordSink> writer) {

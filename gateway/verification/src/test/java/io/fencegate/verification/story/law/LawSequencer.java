@@ -63,7 +63,7 @@ final class LawSequencer {
         final LeaseState before = copy();
         final long serialBefore = state.tokens().serial();
         final LeaseCommand command =
-                command(clientId, call.resource()).terms(call.token(), call.ttlMs(), call.waitMs());
+                command(clientId, call.resource()).arguments(call.token(), call.ttlMs(), call.waitMs());
         final Told told = run(call, command);
         if (state.tokens().serial() != serialBefore) {
             beforeLastGrant = before;
@@ -76,7 +76,7 @@ final class LawSequencer {
         final long now = tick();
         switch (call.kind()) {
             case ACQUIRE -> {
-                table.acquire(command.terms(0, call.ttlMs(), call.waitMs()), now);
+                table.acquire(command.arguments(0, call.ttlMs(), call.waitMs()), now);
                 waits.put(
                         call.actor() + call.resource(),
                         new Waiting(command.clientId(), command.requestId(), call.ttlMs()));
@@ -84,12 +84,12 @@ final class LawSequencer {
             case AWAIT -> {
                 return await(waits.get(call.actor() + call.resource()), call);
             }
-            case RENEW -> table.renew(command.terms(call.token(), call.ttlMs(), 0), now);
-            case RELEASE -> table.release(command.terms(call.token(), 0, 0), now);
+            case RENEW -> table.renew(command.arguments(call.token(), call.ttlMs(), 0), now);
+            case RELEASE -> table.release(command.arguments(call.token(), 0, 0), now);
             case REVOKE -> {
                 final long current =
                         describe(command.clientId(), call.resource()).tokenOf("current");
-                table.revoke(command.terms(current, 0, 0), now);
+                table.revoke(command.arguments(current, 0, 0), now);
             }
             case DESCRIBE -> table.describe(command, now);
             default -> throw new IllegalArgumentException("kind=" + call.kind());
@@ -102,7 +102,7 @@ final class LawSequencer {
         final Told told = answers.answer(waiting.clientId(), waiting.requestId());
         if (told.tokenOf("token") != 0) {
             final LeaseCommand renew = command(waiting.clientId(), call.resource());
-            state.table().renew(renew.terms(told.tokenOf("token"), waiting.ttlMs(), 0), tick());
+            state.table().renew(renew.arguments(told.tokenOf("token"), waiting.ttlMs(), 0), tick());
         }
         return told;
     }
