@@ -1,13 +1,13 @@
 package io.fencegate.benchmarks;
 
-import io.fencegate.app.Program;
+import io.fencegate.app.RootCommand;
 import io.fencegate.app.cli.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The clock: {@code ./fencegate bench}. The launcher starts it with {@code bench} as the first word. */
 @Command(name = "fencegate", description = "Fencegate benchmarks.")
-public final class Bench extends Program {
+public final class Bench extends RootCommand {
     private Bench() {}
 
     /**

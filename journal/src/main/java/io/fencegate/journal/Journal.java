@@ -132,7 +132,8 @@ public final class Journal implements AutoCloseable {
                 // the floor.
                 origin.onRestored();
             }
-            return startGeneration(new Starting(directory, config, lock, origin, start.withFloor(floor)), table);
+            return startGeneration(
+                    new DirectoryStartSteps(directory, config, lock, origin, start.withFloor(floor)), table);
         } catch (final Throwable e) {
             CloseHelper.quietClose(lock);
             throw e;
@@ -157,11 +158,11 @@ public final class Journal implements AutoCloseable {
         final JournalDirectory directory = new JournalDirectory(config.directory());
         FileSystemKind.below(directory.root()).check(directory.root());
         final WriterLock lock = WriterLock.acquire(directory);
-        Starting steps = null;
+        DirectoryStartSteps steps = null;
         try (FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final JournalStart start = JournalStart.recover(directory, table, handler);
             start.removeTail(directory);
-            steps = new Starting(directory, config, lock, WriterOrigin.of(directory), start);
+            steps = new DirectoryStartSteps(directory, config, lock, WriterOrigin.of(directory), start);
             steps.firstSegment = SegmentLocator.segment(start.plan().end().locator()) + 1;
             StartOrder.resume(start.plan(), table, steps);
             lock.releaseStartupLock();
@@ -175,7 +176,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private static Journal startGeneration(final Starting steps, final FenceLedger table) {
+    private static Journal startGeneration(final DirectoryStartSteps steps, final FenceLedger table) {
         try {
             StartOrder.begin(steps.start.plan(), table, steps);
             steps.start.saveTails(steps.directory, steps.config.freeFloorBytes());
@@ -188,7 +189,7 @@ public final class Journal implements AutoCloseable {
     }
 
     /** Performs the start-up steps on the journal's directory. */
-    private static final class Starting implements StartSteps {
+    private static final class DirectoryStartSteps implements StartSteps {
         private final JournalDirectory directory;
         private final JournalConfig config;
         private final WriterLock lock;
@@ -199,7 +200,7 @@ public final class Journal implements AutoCloseable {
         private Segments segments;
         private Journal journal;
 
-        private Starting(
+        private DirectoryStartSteps(
                 final JournalDirectory directory,
                 final JournalConfig config,
                 final WriterLock lock,

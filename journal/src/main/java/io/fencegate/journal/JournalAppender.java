@@ -102,7 +102,8 @@ public final class JournalAppender {
             return append(recordLength, false);
         }
         final Segment segment = claim(recordLength, false);
-        nextEncoder().wrap(segment.mapped(), segment.recordOffset())
+        nextEncoder()
+                .wrap(segment.mapped(), segment.recordOffset())
                 .encodeAccepted(handle, token, sequence, payloadCrc, payload, offset, length);
         return commit(segment, recordLength);
     }

@@ -227,7 +227,7 @@ public final class JournalBackup {
         if (previous.isPresent()) {
             files.reuse(Backups.journalOf(previous.get()), Manifest.read(previous.get()));
         }
-        final LiveCopy.End end = new LiveCopy(source, files).run(new JournalEnd(source));
+        final LiveCopy.End end = new LiveCopy(source, files).run(new JournalEndFinder(source));
         final Optional<Path> partition = StoredPartition.find(source);
         if (partition.isPresent()) {
             files.add(partition.get());

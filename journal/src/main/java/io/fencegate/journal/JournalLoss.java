@@ -36,7 +36,7 @@ public record JournalLoss(long positionFirst, long positionLast, long records, L
     }
 
     /** Accumulates a loss from the removed records. Not thread-safe. */
-    static final class Count {
+    static final class Accumulator {
         private final SortedMap<Integer, OfResource> resources = new TreeMap<>();
         private final FenceState state = new FenceState();
         private final FenceLedger kept;
@@ -45,7 +45,7 @@ public record JournalLoss(long positionFirst, long positionLast, long records, L
         private long records;
         private long floor;
 
-        Count(final long positionFirst, final long syncedPosition, final FenceLedger kept) {
+        Accumulator(final long positionFirst, final long syncedPosition, final FenceLedger kept) {
             this.positionFirst = positionFirst;
             this.kept = kept;
             positionLast = syncedPosition < positionFirst ? 0 : syncedPosition;

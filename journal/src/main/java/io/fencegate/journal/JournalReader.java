@@ -273,7 +273,9 @@ public final class JournalReader implements AutoCloseable {
      */
     public String resource(final RecordView delivered) {
         return delivered.handle() == RecordView.NO_HANDLE && delivered.kind() == RecordView.Kind.REQUEST_REFUSED
-                ? delivered.bytes().getStringWithoutLengthUtf8(0, delivered.bytes().capacity())
+                ? delivered
+                        .bytes()
+                        .getStringWithoutLengthUtf8(0, delivered.bytes().capacity())
                 : names.get(delivered.handle());
     }
 

@@ -57,7 +57,7 @@ public final class JournalRepair {
     /**
      * The files that a check starts from. A process that replaces them may also remove the records before the new ones.
      */
-    private record Read(Checkpoint checkpoint, List<Long> trimmed) {}
+    private record FileState(Checkpoint checkpoint, List<Long> trimmed) {}
 
     /**
      * Checks for damage without changing any files.
@@ -69,7 +69,7 @@ public final class JournalRepair {
     public Finding look() {
         while (true) {
             WriterLock.checkNotStarting(directory);
-            final Read before = read();
+            final FileState before = read();
             final Finding finding = checkOnce();
             WriterLock.checkNotStarting(directory);
             // Retry if the files changed: a gateway may have started and truncated an unsynced tail, or removed old
@@ -80,12 +80,12 @@ public final class JournalRepair {
         }
     }
 
-    private Read read() {
+    private FileState read() {
         final List<Long> trimmed = directory.trimmed();
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
-            return new Read(fenceLog.checkpoint(), trimmed);
+            return new FileState(fenceLog.checkpoint(), trimmed);
         } catch (final JournalCorruptException | JournalForeignException damaged) {
-            return new Read(null, trimmed);
+            return new FileState(null, trimmed);
         }
     }
 
@@ -140,7 +140,8 @@ public final class JournalRepair {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
                 FenceLedger kept = newTable()) {
-            final JournalLoss.Count accumulator = new JournalLoss.Count(position, fenceLog.syncedPosition(), kept);
+            final JournalLoss.Accumulator accumulator =
+                    new JournalLoss.Accumulator(position, fenceLog.syncedPosition(), kept);
             read(position, fenceLog, records, kept, accumulator);
             return lossOf(records, accumulator);
         }
@@ -151,7 +152,7 @@ public final class JournalRepair {
             final FenceLogFiles fenceLog,
             final QueueRecordSource records,
             final FenceLedger kept,
-            final JournalLoss.Count accumulator) {
+            final JournalLoss.Accumulator accumulator) {
         try (TrimmedHistory history = TrimmedHistory.open(directory);
                 FenceLedger logged = newTable()) {
             final Checkpoint checkpoint = new TailCut(position, fenceLog, history, directory.generationLast())
@@ -162,7 +163,8 @@ public final class JournalRepair {
     }
 
     /** Finds the resources that truncation leaves without a record: retention keeps only each resource's last one. */
-    private void countEmptied(final FenceLedger kept, final FenceLedger logged, final JournalLoss.Count accumulator) {
+    private void countEmptied(
+            final FenceLedger kept, final FenceLedger logged, final JournalLoss.Accumulator accumulator) {
         final FenceState last = new FenceState();
         final FenceState before = new FenceState();
         final Map<Long, Boolean> segments = new HashMap<>();
@@ -182,7 +184,7 @@ public final class JournalRepair {
         return Files.exists(directory.segmentFile(resource.lastGeneration(), segment));
     }
 
-    private JournalLoss lossOf(final QueueRecordSource records, final JournalLoss.Count accumulator) {
+    private JournalLoss lossOf(final QueueRecordSource records, final JournalLoss.Accumulator accumulator) {
         final long first = records.generation();
         for (final long generation : directory.generations()) {
             if (generation >= first) {
@@ -217,7 +219,8 @@ public final class JournalRepair {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
                 FenceLedger table = newTable()) {
-            final JournalLoss.Count accumulator = new JournalLoss.Count(position, fenceLog.syncedPosition(), table);
+            final JournalLoss.Accumulator accumulator =
+                    new JournalLoss.Accumulator(position, fenceLog.syncedPosition(), table);
             final Checkpoint checkpoint = read(position, fenceLog, records, table, accumulator);
             final JournalLoss loss = lossOf(records, accumulator);
             for (final long generation : directory.generations()) {

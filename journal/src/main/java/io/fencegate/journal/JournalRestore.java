@@ -160,8 +160,8 @@ public final class JournalRestore {
 
     private List<Path> content() throws IOException {
         try (Stream<Path> entries = Files.list(target.directory())) {
-            return entries.filter(
-                            entry -> !IGNORED_ENTRIES.contains(entry.getFileName().toString()))
+            return entries.filter(entry ->
+                            !IGNORED_ENTRIES.contains(entry.getFileName().toString()))
                     .toList();
         }
     }

@@ -97,7 +97,7 @@ public final class JournalRetention {
     }
 
     /** Identifies a segment on disk. */
-    private record Stored(long generation, int segment) {
+    private record StoredSegment(long generation, int segment) {
         private boolean isBefore(final Checkpoint point) {
             return generation < point.generation()
                     || generation == point.generation() && segment < SegmentLocator.segment(point.locator());
@@ -118,7 +118,7 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepFrom(final long position, final long stepBytes) {
-        final List<Stored> stored = listSegments();
+        final List<StoredSegment> stored = listSegments();
         return keepFrom(Math.min(position, positionFrom(stored, segmentsInStep(stored, stored.size(), stepBytes))));
     }
 
@@ -156,7 +156,7 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepLast(final long lengthBytes, final long stepBytes) {
-        final List<Stored> stored = listSegments();
+        final List<StoredSegment> stored = listSegments();
         int first = stored.size();
         for (long kept = 0; first > 0; first--) {
             kept += length(stored.get(first - 1));
@@ -181,7 +181,7 @@ public final class JournalRetention {
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepSince(final long timestampNs, final long stepBytes) {
-        final List<Stored> stored = listSegments();
+        final List<StoredSegment> stored = listSegments();
         final int covered = segmentsInStep(stored, stored.size(), stepBytes);
         return keepFrom(positionFrom(stored, Math.min(covered, firstSince(timestampNs, stored, covered))));
     }
@@ -191,7 +191,7 @@ public final class JournalRetention {
      * that of the next segment's first record. Timestamps that are damaged, in the future or out of order are skipped,
      * because the clock may have stepped.
      */
-    private int firstSince(final long timestampNs, final List<Stored> stored, final int indexMax) {
+    private int firstSince(final long timestampNs, final List<StoredSegment> stored, final int indexMax) {
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             final SegmentSearch search = new SegmentSearch(directory, fenceLog.journalId(), Checkpoint.NONE);
@@ -210,7 +210,7 @@ public final class JournalRetention {
     }
 
     /** Returns how many of the oldest segments one step covers, at most {@code first}. */
-    private int segmentsInStep(final List<Stored> stored, final int first, final long stepBytes) {
+    private int segmentsInStep(final List<StoredSegment> stored, final int first, final long stepBytes) {
         final Checkpoint start = historyStart();
         int covered = 0;
         int segmentsMin = stepBytes > 0 ? stored.size() / STEP_DIVISOR : 0;
@@ -236,12 +236,12 @@ public final class JournalRetention {
      * If no later segment has records, an earlier one is used. A truncated tail holds positions that the next
      * generation has reused, so that generation's first position is an upper bound.
      */
-    private long positionFrom(final List<Stored> stored, final int first) {
+    private long positionFrom(final List<StoredSegment> stored, final int first) {
         if (first == 0) {
             return 1;
         }
-        final List<Stored> kept = stored.subList(first, stored.size());
-        final List<Stored> laterGenerations = kept.stream()
+        final List<StoredSegment> kept = stored.subList(first, stored.size());
+        final List<StoredSegment> laterGenerations = kept.stream()
                 .filter(other -> other.generation() > kept.get(0).generation())
                 .toList();
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
@@ -259,7 +259,7 @@ public final class JournalRetention {
     }
 
     /** Returns the first position of the first segment whose first record is intact, or 0 if there is none. */
-    private static long positionFirst(final SegmentSearch search, final List<Stored> stored) {
+    private static long positionFirst(final SegmentSearch search, final List<StoredSegment> stored) {
         long position = 0;
         for (int i = 0; i < stored.size() && position == 0; i++) {
             position = search.positionFirst(
@@ -272,11 +272,11 @@ public final class JournalRetention {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
                 TrimmedHistory before = TrimmedHistory.open(directory)) {
             final Checkpoint start = historyStartAt(position, fenceLog.journalId(), before, fenceLog.checkpoint());
-            final List<Stored> older = segmentsBefore(start);
+            final List<StoredSegment> older = segmentsBefore(start);
             if (older.isEmpty()) {
                 return new Removed(before.checkpoint().position() + 1, 0, 0);
             }
-            final List<Stored> removed = without(older, lastRecordSegments(fenceLog));
+            final List<StoredSegment> removed = without(older, lastRecordSegments(fenceLog));
             if (start.position() > before.checkpoint().position()) {
                 write(fenceLog.journalId(), before, start);
             }
@@ -300,7 +300,7 @@ public final class JournalRetention {
             final Set<Long> pinned =
                     checkpoint.equals(fenceLog.checkpoint()) ? lastRecordSegments(fenceLog) : lastRecordSegments(table);
             final Checkpoint start = historyStartAt(position, fenceLog.journalId(), before, checkpoint);
-            final List<Stored> older = segmentsBefore(start);
+            final List<StoredSegment> older = segmentsBefore(start);
             return summary(older.isEmpty() ? before.checkpoint() : start, without(older, pinned));
         }
     }
@@ -311,17 +311,17 @@ public final class JournalRetention {
                 .before(Math.min(position, checkpoint.position() + 1));
     }
 
-    private List<Stored> segmentsBefore(final Checkpoint start) {
+    private List<StoredSegment> segmentsBefore(final Checkpoint start) {
         return listSegments().stream().filter(stored -> stored.isBefore(start)).toList();
     }
 
-    private static List<Stored> without(final List<Stored> older, final Set<Long> pinned) {
+    private static List<StoredSegment> without(final List<StoredSegment> older, final Set<Long> pinned) {
         return older.stream()
                 .filter(stored -> !pinned.contains(SegmentLocator.key(stored.generation(), stored.segment())))
                 .toList();
     }
 
-    private Removed summary(final Checkpoint start, final List<Stored> removed) {
+    private Removed summary(final Checkpoint start, final List<StoredSegment> removed) {
         return new Removed(
                 start.position() + 1,
                 removed.size(),
@@ -368,17 +368,17 @@ public final class JournalRetention {
         return SegmentLocator.key(resource.lastGeneration(), SegmentLocator.segment(resource.lastLocator()));
     }
 
-    private List<Stored> listSegments() {
-        final List<Stored> stored = new ArrayList<>();
+    private List<StoredSegment> listSegments() {
+        final List<StoredSegment> stored = new ArrayList<>();
         for (final long generation : directory.generations()) {
             for (final int segment : directory.segments(generation)) {
-                stored.add(new Stored(generation, segment));
+                stored.add(new StoredSegment(generation, segment));
             }
         }
         return stored;
     }
 
-    private long length(final Stored stored) {
+    private long length(final StoredSegment stored) {
         final Path file = directory.segmentFile(stored.generation(), stored.segment());
         try {
             return lengths.estimate(file);
@@ -389,12 +389,12 @@ public final class JournalRetention {
         }
     }
 
-    private void delete(final List<Stored> removed) throws IOException {
-        for (final Stored stored : removed) {
+    private void delete(final List<StoredSegment> removed) throws IOException {
+        for (final StoredSegment stored : removed) {
             directory.deleteSegment(stored.generation(), stored.segment());
         }
         for (final long generation :
-                removed.stream().map(Stored::generation).distinct().toList()) {
+                removed.stream().map(StoredSegment::generation).distinct().toList()) {
             if (directory.segments(generation).isEmpty()) {
                 Files.deleteIfExists(directory.generation(generation));
             }

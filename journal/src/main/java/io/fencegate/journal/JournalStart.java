@@ -165,8 +165,8 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
      * the tail. A replay from the start of history would then read that tail as part of the journal, or trust its
      * synced positions. A tail that recovery truncated has neither effect, and stays in place.
      */
-    private static void finishTruncation(final JournalDirectory directory, final long journalId, final RecoveryPlan plan)
-            throws IOException {
+    private static void finishTruncation(
+            final JournalDirectory directory, final long journalId, final RecoveryPlan plan) throws IOException {
         final Checkpoint checkpoint = plan.checkpoint();
         if (plan.position() > checkpoint.position() || checkpoint.position() == 0 || !checkpoint.isEndOfGeneration()) {
             return;

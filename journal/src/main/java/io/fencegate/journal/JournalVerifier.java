@@ -33,7 +33,7 @@ public final class JournalVerifier implements AutoCloseable {
     private final FenceLedger table = new FenceLedger(new SecureRandom().nextLong());
     private final JournalReader reader;
     private final FenceLogAudit fenceLog;
-    private final LastRecords lastRecords;
+    private final LastRecordVerifier lastRecords;
     private long fencesRaised;
     private long writesAccepted;
     private long refusalsOmitted;
@@ -41,7 +41,7 @@ public final class JournalVerifier implements AutoCloseable {
     private JournalVerifier(final JournalReader reader) {
         this.reader = reader;
         fenceLog = new FenceLogAudit(reader.fenceLog(), table);
-        lastRecords = new LastRecords(reader.directory(), reader.journalId());
+        lastRecords = new LastRecordVerifier(reader.directory(), reader.journalId());
     }
 
     /**

@@ -25,7 +25,9 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
             }
             final long wanted = mark.position() > 0 ? mark.position() : positionFrom;
             return new ReadStart(
-                    directory, history, wanted <= historyStart.position() + 1 ? historyStart : search(directory, historyStart, wanted));
+                    directory,
+                    history,
+                    wanted <= historyStart.position() + 1 ? historyStart : search(directory, historyStart, wanted));
         } catch (final RuntimeException e) {
             history.close();
             throw e;
@@ -41,11 +43,13 @@ record ReadStart(JournalDirectory directory, TrimmedHistory history, Checkpoint 
         }
     }
 
-    private static Checkpoint search(final JournalDirectory directory, final Checkpoint historyStart, final long wanted) {
+    private static Checkpoint search(
+            final JournalDirectory directory, final Checkpoint historyStart, final long wanted) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
             // After the synced position, power loss may have left a hole at which recovery will truncate.
             final long firstUnsynced = fenceLog.syncedPosition() + 1;
-            return new SegmentSearch(directory, fenceLog.journalId(), historyStart).before(Math.min(wanted, firstUnsynced));
+            return new SegmentSearch(directory, fenceLog.journalId(), historyStart)
+                    .before(Math.min(wanted, firstUnsynced));
         }
     }
 

@@ -152,13 +152,13 @@ class JournalBackupTest {
             rig.raise(journal, 0, "orders", 11);
             rig.write(journal, 0, 11, 1, "one");
             new LiveCopy(source, new BackupFiles(restored, new FileCopy(bytes -> {}))).run(() -> {
-                final LiveCopy.End earlier = new JournalEnd(source).find();
+                final LiveCopy.End earlier = new JournalEndFinder(source).find();
                 journal.appender().appendAccepted(0, 11, 2, DELETION_CRC, JournalRig.utf8(""), 0, 0);
                 journal.appender().appendFenceReclaimed(0, 11);
                 journal.fenceLog().appendReclaim(0, 11);
                 rig.raise(journal, 0, "invoices", 12);
                 rig.write(journal, 0, 12, 1, "two");
-                return isBeforeEnd ? new JournalEnd(source).find() : earlier;
+                return isBeforeEnd ? new JournalEndFinder(source).find() : earlier;
             });
         }
 

@@ -9,8 +9,7 @@ package io.fencegate.tuning;
  * @param fix the command that fixes the problem; empty if there is none
  */
 public record Finding(String check, Health health, String found, String why, String fix) {
-    static Finding of(
-            final String check, final Health health, final String found, final String why, final String fix) {
+    static Finding of(final String check, final Health health, final String found, final String why, final String fix) {
         return new Finding(check, health, found, why, health == Health.OK ? "" : fix);
     }
 }

@@ -11,9 +11,9 @@ final class JvmCheck {
     private static final Pattern PACKAGE = Pattern.compile("--add-(opens|exports)=java\\.base/([\\w.]+)=ALL-UNNAMED");
     private static final Pattern PROPERTY = Pattern.compile("-D([\\w.]+)=(.*)");
 
-    private final HostFacts host;
+    private final HostInfo host;
 
-    JvmCheck(final HostFacts host) {
+    JvmCheck(final HostInfo host) {
         this.host = host;
     }
 

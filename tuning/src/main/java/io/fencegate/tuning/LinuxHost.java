@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The machine and the JVM that this code runs on. Thread-safe. */
-public final class LinuxHost implements HostFacts {
+public final class LinuxHost implements HostInfo {
     private static final int TEXT_LENGTH_MAX = 64 * 1024;
     private static final long COMMAND_TIMEOUT_SECONDS = 3;
 

@@ -11,10 +11,10 @@ final class MemoryChecks {
     private static final long SWAPPINESS_MAX = 10;
     private static final long BACKGROUND_MAX = 1L << 30;
 
-    private final HostFacts host;
+    private final HostInfo host;
     private final boolean server;
 
-    MemoryChecks(final HostFacts host, final Profile profile) {
+    MemoryChecks(final HostInfo host, final Profile profile) {
         this.host = host;
         server = !profile.name().equals(Profile.DEFAULT_NAME);
     }

@@ -21,10 +21,10 @@ final class ProcessorChecks {
     private static final Set<String> FAST_CLOCKS =
             Set.of("tsc", "kvm-clock", "hyperv_clocksource_tsc_page", "arch_sys_counter");
 
-    private final HostFacts host;
+    private final HostInfo host;
     private final Map<String, String> settings;
 
-    ProcessorChecks(final HostFacts host, final Profile profile) {
+    ProcessorChecks(final HostInfo host, final Profile profile) {
         this.host = host;
         settings = profile.values();
     }

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * @param settings in the order of the file {@code tuning/profiles/NAME/fencegate.properties}
  * @param jvmArguments from {@code tuning/profiles/NAME/jvm.args}, which the launcher gives to the JVM
  */
-public record Profile(String name, List<Setting> settings, List<String> jvmArguments) {
+public record Profile(String name, List<ProfileSetting> settings, List<String> jvmArguments) {
     /** The profile that is used when none is named. */
     public static final String DEFAULT_NAME = "laptop";
 
@@ -52,7 +52,8 @@ public record Profile(String name, List<Setting> settings, List<String> jvmArgum
         return new Profile(
                 name,
                 settings.stream()
-                        .map(setting -> new Setting(setting.key(), effective.apply(setting.key()), setting.reason()))
+                        .map(setting ->
+                                new ProfileSetting(setting.key(), effective.apply(setting.key()), setting.reason()))
                         .toList(),
                 jvmArguments);
     }

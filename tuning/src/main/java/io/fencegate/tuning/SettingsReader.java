@@ -15,14 +15,14 @@ import java.util.List;
 final class SettingsReader {
     private SettingsReader() {}
 
-    static List<Setting> settings(final String resource) {
-        final List<Setting> settings = new ArrayList<>();
+    static List<ProfileSetting> settings(final String resource) {
+        final List<ProfileSetting> settings = new ArrayList<>();
         for (final Line line : lines(resource)) {
             final int split = line.text().indexOf('=');
             if (split <= 0) {
                 throw new IllegalStateException("no key in resource=" + resource + " line=" + line.text());
             }
-            settings.add(new Setting(
+            settings.add(new ProfileSetting(
                     line.text().substring(0, split).strip(),
                     line.text().substring(split + 1).strip(),
                     line.reason()));

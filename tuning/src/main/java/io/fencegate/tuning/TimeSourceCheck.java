@@ -14,7 +14,7 @@ final class TimeSourceCheck {
     private static final String NUMBER = "[+-]?\\d+(\\.\\d+)?";
     private static final String SCOPE = "clocks affect lease timing and audit times, never safety";
 
-    private final HostFacts host;
+    private final HostInfo host;
 
     private record Source(String name, double offsetMs, boolean isFalseticker) {
         boolean agreesWith(final Source other) {
@@ -22,7 +22,7 @@ final class TimeSourceCheck {
         }
     }
 
-    TimeSourceCheck(final HostFacts host) {
+    TimeSourceCheck(final HostInfo host) {
         this.host = host;
     }
 

@@ -16,27 +16,27 @@ final class VolumeChecks {
     private static final Set<String> NETWORK =
             Set.of("nfs", "nfs4", "cifs", "smb3", "smbfs", "9p", "ceph", "glusterfs", "fuse.sshfs", "fuse.glusterfs");
 
-    private final HostFacts host;
+    private final HostInfo host;
     private final Map<String, String> settings;
     private final boolean server;
 
-    VolumeChecks(final HostFacts host, final Profile profile) {
+    VolumeChecks(final HostInfo host, final Profile profile) {
         this.host = host;
         settings = profile.values();
         server = "false".equals(settings.get("aeron.term.buffer.sparse.file"));
     }
 
     Finding sharedMemory() {
-        final Optional<HostFacts.Volume> volume =
+        final Optional<HostInfo.Volume> volume =
                 host.volume(SHARED_MEMORY).filter(v -> v.type().equals("tmpfs"));
         final long recommended = server ? 2 * GIB : 256 * MIB;
         final long minimum = server ? GIB : 32 * MIB;
-        final long usable = volume.map(HostFacts.Volume::usableBytes).orElse(0L);
+        final long usable = volume.map(HostInfo.Volume::usableBytes).orElse(0L);
         final Health health = usable < minimum ? Health.FAIL : usable < recommended ? Health.WARN : Health.OK;
         return Finding.of(
                 "shared-memory",
                 health,
-                "/dev/shm total=" + volume.map(HostFacts.Volume::totalBytes).orElse(0L) + " free=" + usable + " wanted="
+                "/dev/shm total=" + volume.map(HostInfo.Volume::totalBytes).orElse(0L) + " free=" + usable + " wanted="
                         + recommended,
                 "each media driver keeps three term buffers per stream there, and crashes with SIGBUS if"
                         + " it fills up; containers often get only 64 MiB",
@@ -66,9 +66,9 @@ final class VolumeChecks {
     }
 
     Finding journal(final Path directory) {
-        final Optional<HostFacts.Volume> volume = host.volume(directory);
-        final String type = volume.map(HostFacts.Volume::type).orElse("unknown");
-        final long usable = volume.map(HostFacts.Volume::usableBytes).orElse(0L);
+        final Optional<HostInfo.Volume> volume = host.volume(directory);
+        final String type = volume.map(HostInfo.Volume::type).orElse("unknown");
+        final long usable = volume.map(HostInfo.Volume::usableBytes).orElse(0L);
         final long segment = SystemUtil.parseSize("journal.segment.length", settings.get("journal.segment.length"));
         final long minimum = 4 * segment;
         final boolean network = NETWORK.contains(type);

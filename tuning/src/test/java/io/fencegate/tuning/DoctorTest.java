@@ -143,11 +143,11 @@ class DoctorTest {
 
     @Test
     void aContainersSharedMemoryIsTooSmall() {
-        host.volume(SHM, new HostFacts.Volume("tmpfs", 64 << 20, 60 << 20));
+        host.volume(SHM, new HostInfo.Volume("tmpfs", 64 << 20, 60 << 20));
         assertEquals(Health.WARN, laptop("shared-memory").health());
-        host.volume(SHM, new HostFacts.Volume("tmpfs", 64 << 20, 20 << 20));
+        host.volume(SHM, new HostInfo.Volume("tmpfs", 64 << 20, 20 << 20));
         assertEquals(Health.FAIL, laptop("shared-memory").health());
-        host.volume(SHM, new HostFacts.Volume("tmpfs", 200 << 20, 200 << 20));
+        host.volume(SHM, new HostInfo.Volume("tmpfs", 200 << 20, 200 << 20));
         assertEquals(Health.WARN, laptop("shared-memory").health());
         assertEquals(Health.FAIL, server("shared-memory").health());
         assertTrue(server("shared-memory").fix().contains("size=4g"));
@@ -155,7 +155,7 @@ class DoctorTest {
 
     @Test
     void aDirectoryIsNoSharedMemory() {
-        host.volume(SHM, new HostFacts.Volume("ext4", 8L << 30, 8L << 30));
+        host.volume(SHM, new HostInfo.Volume("ext4", 8L << 30, 8L << 30));
         assertEquals(Health.FAIL, laptop("shared-memory").health());
     }
 
@@ -171,32 +171,32 @@ class DoctorTest {
     @ParameterizedTest
     @ValueSource(strings = {"nfs4", "cifs", "9p", "fuse.sshfs"})
     void aNetworkDiskIsNoPlaceForAJournal(final String type) {
-        host.volume(JOURNAL, new HostFacts.Volume(type, 500L << 30, 400L << 30));
+        host.volume(JOURNAL, new HostInfo.Volume(type, 500L << 30, 400L << 30));
         assertEquals(Health.FAIL, laptop("journal").health());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"btrfs", "zfs", "bcachefs"})
     void aCopyOnWriteFileSystemIsNamed(final String type) {
-        host.volume(JOURNAL, new HostFacts.Volume(type, 500L << 30, 400L << 30));
+        host.volume(JOURNAL, new HostInfo.Volume(type, 500L << 30, 400L << 30));
         assertEquals(Health.WARN, laptop("journal").health());
         assertTrue(laptop("journal").toString().contains("copy-on-write"));
-        host.volume(JOURNAL, new HostFacts.Volume(type, 500L << 30, 1L << 20));
+        host.volume(JOURNAL, new HostInfo.Volume(type, 500L << 30, 1L << 20));
         assertEquals(Health.FAIL, laptop("journal").health());
     }
 
     @Test
     void aJournalInMemoryForgetsFences() {
-        host.volume(JOURNAL, new HostFacts.Volume("tmpfs", 500L << 30, 400L << 30));
+        host.volume(JOURNAL, new HostInfo.Volume("tmpfs", 500L << 30, 400L << 30));
         assertEquals(Health.WARN, laptop("journal").health());
     }
 
     @Test
     void aFullDiskRefusesWrites() {
-        host.volume(JOURNAL, new HostFacts.Volume("ext4", 500L << 30, 900L << 20));
+        host.volume(JOURNAL, new HostInfo.Volume("ext4", 500L << 30, 900L << 20));
         assertEquals(Health.WARN, laptop("journal").health());
         assertEquals(Health.FAIL, server("journal").health());
-        host.volume(JOURNAL, new HostFacts.Volume("ext4", 500L << 30, 5L << 30));
+        host.volume(JOURNAL, new HostInfo.Volume("ext4", 500L << 30, 5L << 30));
         assertEquals(Health.OK, laptop("journal").health());
         assertEquals(Health.WARN, server("journal").health());
     }

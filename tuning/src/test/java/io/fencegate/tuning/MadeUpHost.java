@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A host whose facts a test chooses. It begins as a machine on which every check of every profile is content. */
-final class MadeUpHost implements HostFacts {
+final class MadeUpHost implements HostInfo {
     static final Path JOURNAL = Path.of("/data/journal");
 
     private final Map<String, String> texts = new HashMap<>();

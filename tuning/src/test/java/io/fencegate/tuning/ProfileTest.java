@@ -34,7 +34,7 @@ class ProfileTest {
     @MethodSource("profiles")
     void eachSettingHasItsReason(final Profile profile) {
         assertFalse(profile.settings().isEmpty());
-        for (final Setting setting : profile.settings()) {
+        for (final ProfileSetting setting : profile.settings()) {
             assertTrue(setting.reason().length() > 20, () -> "no reason: " + setting);
         }
         for (final SettingsReader.Line line : SettingsReader.lines("profiles/" + profile.name() + "/jvm.args")) {

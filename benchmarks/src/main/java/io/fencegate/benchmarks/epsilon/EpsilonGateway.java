@@ -3,7 +3,7 @@ package io.fencegate.benchmarks.epsilon;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Role;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.benchmarks.rig.RoleProcesses;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class EpsilonGateway implements AutoCloseable {
 
     private final HeapLog heap;
     private final RoleProcesses roles;
-    private final Role gateway;
+    private final ServerProcess gateway;
 
     /**
      * Starts both, and waits until they are ready.

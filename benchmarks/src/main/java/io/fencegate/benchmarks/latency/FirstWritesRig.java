@@ -2,7 +2,7 @@ package io.fencegate.benchmarks.latency;
 
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Role;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.benchmarks.latency.loop.ClosedLoop;
 import io.fencegate.benchmarks.latency.loop.Subject;
 import io.fencegate.benchmarks.measure.Goal;
@@ -95,7 +95,7 @@ public final class FirstWritesRig implements Rig {
     private Life life(final Run run, final RoleProcesses roles, final int writes, final int warmup) {
         run.tell("gateway.warmup=" + warmup);
         final long startNs = System.nanoTime();
-        final Role gateway = roles.gateway(ChildProcess.flags(), "--set", "gateway.warmup=" + warmup);
+        final ServerProcess gateway = roles.gateway(ChildProcess.flags(), "--set", "gateway.warmup=" + warmup);
         final double readyMs = (System.nanoTime() - startNs) / NANOS_PER_MILLI;
         try (FencegateClient client = FencegateClient.connect(WriteStream.patient(
                         roles.aeronDirectory(), gateway.endpoint(Settings.CLIENT_GATEWAY_CHANNEL)));

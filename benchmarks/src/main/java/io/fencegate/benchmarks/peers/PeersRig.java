@@ -1,6 +1,6 @@
 package io.fencegate.benchmarks.peers;
 
-import io.fencegate.app.launch.Assembly;
+import io.fencegate.app.launch.Components;
 import io.fencegate.benchmarks.measure.Goal;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.peers.server.Libraries;
@@ -139,7 +139,7 @@ public final class PeersRig implements Rig {
                 final Path clients = Files.createDirectories(scratch.directory().resolve("clients"));
                 try (ServerProcess server = system.server().start(data, durability.isSynced());
                         LoadProcess load = new LoadProcess(command(system, server.port()), clients);
-                        Assembly deployments = new Assembly(() -> false)) {
+                        Components deployments = new Components(() -> false)) {
                     final List<Deployment> ours = new ArrayList<>();
                     for (final String profile : wanted.profiles()) {
                         ours.add(deployments.add(

@@ -4,7 +4,7 @@ import io.fencegate.app.Fencegate;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Role;
+import io.fencegate.app.process.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class RoleProcesses implements AutoCloseable {
 
     private final Path directory;
     private final List<ChildProcess> processes = new ArrayList<>();
-    private final Role driver;
+    private final ServerProcess driver;
 
     /**
      * Starts the driver, and waits until it is ready.
@@ -42,20 +42,20 @@ public final class RoleProcesses implements AutoCloseable {
      * @return the gateway; ended with this, or before by whoever closes its process
      * @throws CommandException if it does not start
      */
-    public Role gateway(final List<String> flags, final String... options) {
+    public ServerProcess gateway(final List<String> flags, final String... options) {
         final List<String> all = new ArrayList<>(List.of("--floor", "0"));
         all.addAll(List.of(options));
         return start("gateway", flags, all);
     }
 
-    private Role start(final String role, final List<String> flags, final List<String> options) {
+    private ServerProcess start(final String role, final List<String> flags, final List<String> options) {
         final List<String> main = new ArrayList<>(List.of(Fencegate.class.getName(), role));
         main.addAll(options);
         main.addAll(List.of("--attached", "--dir", directory.toString()));
         final ChildProcess process = ChildProcess.start(role, directory.resolve("log"), flags, main);
         processes.add(0, process);
         try {
-            return new Role(process, process.await(READY_TIMEOUT_MS));
+            return new ServerProcess(process, process.await(READY_TIMEOUT_MS));
         } catch (final CommandException e) {
             close();
             throw e;

@@ -3,18 +3,6 @@ package io.fencegate.app;
 import io.fencegate.app.audit.AuditCommand;
 import io.fencegate.app.backup.BackupCommand;
 import io.fencegate.app.backup.RestoreCommand;
-import io.fencegate.app.calls.AccessCommand;
-import io.fencegate.app.calls.DeleteCommand;
-import io.fencegate.app.calls.KeysCommand;
-import io.fencegate.app.calls.LeasesCommand;
-import io.fencegate.app.calls.LimitsCommand;
-import io.fencegate.app.calls.RaiseFloorCommand;
-import io.fencegate.app.calls.ReadCommand;
-import io.fencegate.app.calls.ReleaseCommand;
-import io.fencegate.app.calls.RenewCommand;
-import io.fencegate.app.calls.RevokeCommand;
-import io.fencegate.app.calls.WatchCommand;
-import io.fencegate.app.calls.WriteCommand;
 import io.fencegate.app.cli.ColorChoice;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.cores.JitterCommand;
@@ -30,16 +18,28 @@ import io.fencegate.app.journal.ImportCommand;
 import io.fencegate.app.journal.JournalCommand;
 import io.fencegate.app.journal.RepairCommand;
 import io.fencegate.app.journal.RetainCommand;
-import io.fencegate.app.launch.FailStop;
+import io.fencegate.app.launch.ProcessHalt;
 import io.fencegate.app.lock.AcquireCommand;
 import io.fencegate.app.lock.LockCommand;
-import io.fencegate.app.roles.CredentialsCommand;
-import io.fencegate.app.roles.DoctorCommand;
-import io.fencegate.app.roles.DriverCommand;
-import io.fencegate.app.roles.GatewayCommand;
-import io.fencegate.app.roles.KeygenCommand;
-import io.fencegate.app.roles.SequencerCommand;
-import io.fencegate.app.roles.UpCommand;
+import io.fencegate.app.request.AccessCommand;
+import io.fencegate.app.request.DeleteCommand;
+import io.fencegate.app.request.KeysCommand;
+import io.fencegate.app.request.LeasesCommand;
+import io.fencegate.app.request.LimitsCommand;
+import io.fencegate.app.request.RaiseFloorCommand;
+import io.fencegate.app.request.ReadCommand;
+import io.fencegate.app.request.ReleaseCommand;
+import io.fencegate.app.request.RenewCommand;
+import io.fencegate.app.request.RevokeCommand;
+import io.fencegate.app.request.WatchCommand;
+import io.fencegate.app.request.WriteCommand;
+import io.fencegate.app.server.CredentialsCommand;
+import io.fencegate.app.server.DoctorCommand;
+import io.fencegate.app.server.DriverCommand;
+import io.fencegate.app.server.GatewayCommand;
+import io.fencegate.app.server.KeygenCommand;
+import io.fencegate.app.server.SequencerCommand;
+import io.fencegate.app.server.UpCommand;
 import io.fencegate.app.stat.HealthCommand;
 import io.fencegate.app.stat.StatCommand;
 import io.fencegate.app.stat.StatusCommand;
@@ -72,7 +72,7 @@ import picocli.CommandLine.Help.Ansi;
                     + " 6 media driver or cluster lost; 126 and 127 CMD could not be run;"
                     + " 141 standard output closed."
         })
-public final class Fencegate extends Program {
+public final class Fencegate extends RootCommand {
     /**
      * Command factories by name, in the order of the help. Only the command that is run is built, because building all
      * of them takes longer than most of them run.
@@ -83,7 +83,7 @@ public final class Fencegate extends Program {
 
     /** Runs one command and exits with its exit code. */
     public static void main(final String[] args) {
-        FailStop.haltOnUncaughtException();
+        ProcessHalt.haltOnUncaughtException();
         System.exit(run(Terminal.ofProcess(), args));
     }
 

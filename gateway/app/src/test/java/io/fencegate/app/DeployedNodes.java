@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Role;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.testsupport.Await;
@@ -36,12 +36,12 @@ final class DeployedNodes implements AutoCloseable {
 
     private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":\"?([^\",}]*)");
 
-    private final Stage stage;
+    private final LocalDeployment stage;
     private final Path file;
-    private final List<Role> nodes = new ArrayList<>();
+    private final List<ServerProcess> nodes = new ArrayList<>();
     private int stopped = -1;
 
-    private DeployedNodes(final Stage stage, final Path file) {
+    private DeployedNodes(final LocalDeployment stage, final Path file) {
         this.stage = stage;
         this.file = file;
     }
@@ -58,7 +58,8 @@ final class DeployedNodes implements AutoCloseable {
                 List.of(
                         Settings.SEQUENCER_MEMBERS.name() + "=" + members,
                         Settings.MEMORY_DIRECTORY.name() + "=" + memory));
-        final DeployedNodes deployed = new DeployedNodes(Stage.open(directory.resolve("stage"), "unused"), file);
+        final DeployedNodes deployed =
+                new DeployedNodes(LocalDeployment.open(directory.resolve("stage"), "unused"), file);
         final List<ChildProcess> launched =
                 IntStream.range(0, NODES).mapToObj(deployed::launch).toList();
         launched.forEach(process -> deployed.nodes.add(deployed.stage.awaitServer(process)));

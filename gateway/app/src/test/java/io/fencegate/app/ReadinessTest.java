@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SharedMemory;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.SequencerCluster;
@@ -35,7 +35,7 @@ class ReadinessTest {
 
     @Test
     void aNodeThatIsStuckIsExitCode3UntilItGoesOn() {
-        final Path own = StateDirectory.sequencer(directory);
+        final Path own = DataDirectory.sequencer(directory);
         final Path memory =
                 SharedMemory.of(Configuration.of(Settings.all(), List.of())).embeddedNodes(own);
         final List<SequencerConfig> configs =

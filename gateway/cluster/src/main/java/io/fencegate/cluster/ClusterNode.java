@@ -20,7 +20,7 @@ import io.fencegate.cluster.integrity.CorruptFileException;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
 import io.fencegate.cluster.maintenance.MaintainedNode;
 import io.fencegate.cluster.maintenance.MaintenanceAgent;
-import io.fencegate.cluster.maintenance.NodeParts;
+import io.fencegate.cluster.maintenance.NodeControl;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.cluster.membership.LogPositions;
@@ -63,11 +63,11 @@ public final class ClusterNode implements AutoCloseable {
     private final NodeListener listener;
     private final AtomicBoolean isStopped = new AtomicBoolean();
     private final NodeErrors errors;
-    private final JoinWatch joinWatchdog = new JoinWatch();
+    private final JoinWatchdog joinWatchdog = new JoinWatchdog();
 
     private volatile long clusterId;
     private NodeContexts contexts;
-    private NodeIdling idleStrategies;
+    private NodeIdleStrategies idleStrategies;
     private MediaDriver driver;
     private Archive archive;
     private volatile ConsensusModule consensusModule;
@@ -232,8 +232,9 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts the components. Unless its membership is confirmed, the node exchanges statuses before it starts Raft. */
     private void start(final boolean isMembershipConfirmed) {
         contexts = new NodeContexts(config, directories, hosted.authenticators(), errors);
-        idleStrategies = NodeIdling.of(config);
-        final MediaDriver.Context driverContext = idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver")));
+        idleStrategies = NodeIdleStrategies.of(config);
+        final MediaDriver.Context driverContext =
+                idleStrategies.driver(contexts.driver(() -> onComponentLost("media driver")));
         hosted.configure(driverContext);
         driver = MediaDriver.launch(driverContext);
         archive = Archive.launch(idleStrategies.archive(contexts.archive(this::onDamagedFrame)));
@@ -271,7 +272,7 @@ public final class ClusterNode implements AutoCloseable {
                     AeronArchive.connect(contexts.maintenanceArchive(aeron)),
                     contexts.clock(),
                     hosted,
-                    new Parts(),
+                    new Control(),
                     errors);
         } catch (final Throwable t) {
             CloseHelper.quietClose(aeron);
@@ -283,7 +284,7 @@ public final class ClusterNode implements AutoCloseable {
         clusterId = Membership.read(directories.cluster().toPath()).clusterId();
         final ConsensusModule.Context context =
                 idleStrategies.consensus(contexts.consensusModule(() -> onComponentLost("consensus module")));
-        context.errorHandler(new TruncationWatch(
+        context.errorHandler(new TruncationDetector(
                 context,
                 (reason, message) ->
                         onStopped(config.memberId(), reason, "member " + config.memberId() + " " + message, null)));
@@ -385,7 +386,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Starts components for the maintenance agent and receives its events. */
-    private final class Parts implements NodeParts {
+    private final class Control implements NodeControl {
         private boolean hasCopied;
 
         /** The driver closes the log copy's socket only at its next timer, and catch-up binds the same port. */
@@ -459,7 +460,8 @@ public final class ClusterNode implements AutoCloseable {
 
         @Override
         public void onOutdated(final String message) {
-            onStopped(config.memberId(), Reason.DIRECTORY_OUTDATED, "member " + config.memberId() + " " + message, null);
+            onStopped(
+                    config.memberId(), Reason.DIRECTORY_OUTDATED, "member " + config.memberId() + " " + message, null);
         }
 
         @Override

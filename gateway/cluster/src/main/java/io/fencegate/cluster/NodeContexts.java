@@ -17,9 +17,9 @@ import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
-import io.fencegate.cluster.driver.MemberNames;
+import io.fencegate.cluster.driver.MemberNameResolver;
 import io.fencegate.cluster.driver.ReservedPortBinder;
-import io.fencegate.cluster.driver.SoundReceiveEndpoint;
+import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.integrity.FrameChecksum;
 import java.io.File;
 import java.util.ArrayList;
@@ -84,12 +84,12 @@ final class NodeContexts {
     }
 
     MediaDriver.Context driver(final Runnable terminationHook) {
-        return SoundReceiveEndpoint.install(ReservedPortBinder.install(new MediaDriver.Context()))
+        return ValidatingReceiveEndpoint.install(ReservedPortBinder.install(new MediaDriver.Context()))
                 .aeronDirectoryName(aeronDirectory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
-                .nameResolver(new MemberNames(
+                .nameResolver(new MemberNameResolver(
                         config.members().stream().map(MemberAddress::host).toList()))
                 .asyncExecutorThreadFactory(threadFactory(ClusterThread.LOOKUP))
                 .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(1))

@@ -18,7 +18,7 @@ import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.cluster.config.StorageConfig;
-import io.fencegate.cluster.config.Threading;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.cluster.integrity.DamagedDirectoryException;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.testsupport.Await;
@@ -161,7 +161,7 @@ class ClusterNodeTest {
                 members,
                 new StorageConfig(home(id), aeronDirectory(id), 0, SEGMENT),
                 ClusterTimings.embedded(),
-                Threading.of(IdlePolicy.WAKE),
+                ThreadingConfig.of(IdlePolicy.WAKE),
                 new MaintenanceConfig(SEGMENT / 4, SEGMENT, 1000, 3000, 1000, SEGMENT));
         services[id] = service;
         nodes[id] = ClusterNode.launch(

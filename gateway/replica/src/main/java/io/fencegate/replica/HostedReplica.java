@@ -8,7 +8,7 @@ import io.fencegate.cluster.ClusterNode;
 import io.fencegate.cluster.HostedService;
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.config.MemberAddress;
-import io.fencegate.cluster.driver.SoundReceiveEndpoint;
+import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import io.fencegate.cluster.maintenance.NodeState;
 import io.fencegate.codecs.idle.WakeSignal;
 import io.fencegate.codecs.wakeup.Doorbell;
@@ -17,8 +17,8 @@ import io.fencegate.replica.quorum.Confirmations;
 import io.fencegate.replica.quorum.QuorumState;
 import io.fencegate.replica.quorum.StaleLeaderFilter;
 import io.fencegate.replica.service.DiskWatch;
-import io.fencegate.replica.service.MemberParts;
-import io.fencegate.replica.service.OwnSessions;
+import io.fencegate.replica.service.LogAuthenticator;
+import io.fencegate.replica.service.MemberContext;
 import io.fencegate.replica.service.ReplicaService;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.replica.transfer.Peers;
@@ -30,7 +30,7 @@ import org.agrona.CloseHelper;
 final class HostedReplica implements HostedService, AutoCloseable {
     private final Doorbell doorbell = new Doorbell();
     private final MemberConfig config;
-    private final MemberParts memberContext;
+    private final MemberContext memberContext;
     private final ReplicaService service;
     private final StaleLeaderFilter staleLeaders;
     private volatile ClusterNode node;
@@ -40,10 +40,10 @@ final class HostedReplica implements HostedService, AutoCloseable {
         this.config = config;
         final int memberId = config.node().memberId();
         staleLeaders = new StaleLeaderFilter(config.node().members().size());
-        memberContext = new MemberParts(
+        memberContext = new MemberContext(
                 config.gateway(),
                 new QuorumState(),
-                new OwnSessions(),
+                new LogAuthenticator(),
                 new DiskWatch(config.gateway().journal()),
                 doorbell::wake,
                 () -> node.wakeDriver(),
@@ -123,7 +123,7 @@ final class HostedReplica implements HostedService, AutoCloseable {
 
     @Override
     public void configure(final MediaDriver.Context context) {
-        SoundReceiveEndpoint.addFilter(context, staleLeaders);
+        ValidatingReceiveEndpoint.addFilter(context, staleLeaders);
     }
 
     @Override
@@ -135,7 +135,12 @@ final class HostedReplica implements HostedService, AutoCloseable {
                 .isIpcIngressAllowed(true)
                 .egressChannel("aeron:ipc?term-length=64k")
                 .clusterTimeConsumerSupplier(consensus -> new Confirmations(
-                        consensus, endpoints, staleLeaders, memberContext.disk()::isLow, memberContext.quorum(), doorbell::wake));
+                        consensus,
+                        endpoints,
+                        staleLeaders,
+                        memberContext.disk()::isLow,
+                        memberContext.quorum(),
+                        doorbell::wake));
     }
 
     @Override

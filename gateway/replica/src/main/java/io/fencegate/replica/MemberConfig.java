@@ -7,7 +7,7 @@ import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
-import io.fencegate.cluster.config.Threading;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.GatewayConfig;
@@ -82,7 +82,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
                 members,
                 StorageConfig.of(directory, aeronDirectory, 1),
                 ClusterTimings.deployed(),
-                Threading.of(IdlePolicy.WAKE),
+                ThreadingConfig.of(IdlePolicy.WAKE),
                 MAINTENANCE);
         return new MemberConfig(
                 node, GatewayConfig.of(aeronDirectory.toString(), JournalConfig.of(directory)), Floor.UNTOLD);
@@ -128,7 +128,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
      * @return the copy
      */
     public MemberConfig withNode(
-            final StorageConfig storage, final Threading threading, final MaintenanceConfig maintenance) {
+            final StorageConfig storage, final ThreadingConfig threading, final MaintenanceConfig maintenance) {
         final NodeConfig other =
                 new NodeConfig(ROLE, node.memberId(), node.members(), storage, node.timings(), threading, maintenance);
         return new MemberConfig(other, gateway, floor);

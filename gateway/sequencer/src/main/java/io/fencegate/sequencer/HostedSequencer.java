@@ -9,7 +9,7 @@ import io.fencegate.cluster.login.LoginConfig;
 import io.fencegate.cluster.login.SessionLimit;
 import io.fencegate.cluster.maintenance.ServiceProgress;
 import io.fencegate.core.login.LoginPlace;
-import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;

@@ -4,10 +4,10 @@ import io.fencegate.cluster.config.ClusterRole;
 import io.fencegate.cluster.config.MaintenanceConfig;
 import io.fencegate.cluster.config.NodeConfig;
 import io.fencegate.cluster.config.StorageConfig;
-import io.fencegate.cluster.config.Threading;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.Charter;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.charter.LeaseSettings;
 import io.fencegate.sequencer.login.Admission;
 import io.fencegate.sequencer.upkeep.UpkeepConfig;
@@ -233,8 +233,8 @@ public record SequencerConfig(
     }
 
     /** Returns the settings that must be identical on every node. */
-    Charter bootstrapConfig() {
-        return new Charter(members.size(), timings.tickMs(), leases.limits());
+    BootstrapConfig bootstrapConfig() {
+        return new BootstrapConfig(members.size(), timings.tickMs(), leases.limits());
     }
 
     /** The settings of the cluster node that hosts the sequencer. */
@@ -245,7 +245,7 @@ public record SequencerConfig(
                 MemberEndpoints.addresses(members),
                 new StorageConfig(directory(), aeronDirectory(), storage.fileSyncLevel(), storage.segmentLength()),
                 timings.toCluster(),
-                new Threading(load.idleMode().policy(), load.threads().compose(NodeThread::of), idleDecorator),
+                new ThreadingConfig(load.idleMode().policy(), load.threads().compose(NodeThread::of), idleDecorator),
                 new MaintenanceConfig(
                         upkeep.snapshotLength(),
                         upkeep.lagLengthMax(),

@@ -2,7 +2,7 @@ package io.fencegate.sequencer;
 
 import io.fencegate.cluster.NodeListener;
 import io.fencegate.cluster.integrity.CorruptFileException;
-import io.fencegate.sequencer.charter.UnfitNodeException;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import io.fencegate.sequencer.integrity.DamagedFileException;
 import io.fencegate.sequencer.service.StopListener;
 import io.fencegate.sequencer.service.StopListener.StopReason;
@@ -11,8 +11,9 @@ import io.fencegate.sequencer.service.StopListener.StopReason;
 record StopListenerAdapter(StopListener listener) implements NodeListener {
     @Override
     public void onStopped(final int memberId, final Reason reason, final String message, final Throwable cause) {
-        if (cause instanceof UnfitNodeException incompatible) {
-            listener.onStopped(memberId, reasonOf(incompatible), "member=" + memberId + ": " + incompatible.getMessage(), null);
+        if (cause instanceof IncompatibleNodeException incompatible) {
+            listener.onStopped(
+                    memberId, reasonOf(incompatible), "member=" + memberId + ": " + incompatible.getMessage(), null);
         } else {
             listener.onStopped(memberId, reasonOf(reason), message, translate(cause));
         }
@@ -38,7 +39,7 @@ record StopListenerAdapter(StopListener listener) implements NodeListener {
         return cause instanceof CorruptFileException corrupt ? damaged(corrupt) : cause;
     }
 
-    private static StopReason reasonOf(final UnfitNodeException incompatible) {
+    private static StopReason reasonOf(final IncompatibleNodeException incompatible) {
         return switch (incompatible.mismatch()) {
             case CONFIGURATION -> StopReason.CONFIGURATION;
             case KEY -> StopReason.KEY_MISSING;

@@ -20,7 +20,7 @@ import io.fencegate.codecs.wire.UnwatchEncoder;
 import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.lease.command.LimitChange;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import org.agrona.MutableDirectBuffer;
 
 /** Encodes the commands of a client, each in the place of the one before. One thread. */
@@ -198,7 +198,7 @@ public final class WireCommands {
     }
 
     /** Changes the live keys. @return length of the command */
-    public int changeKey(final KeyChange change) {
+    public int changeKey(final ChangeKeyCommand change) {
         final ChangeKeyEncoder encoder = new ChangeKeyEncoder()
                 .wrapAndApplyHeader(buffer, offset, header)
                 .clientId(change.clientId())

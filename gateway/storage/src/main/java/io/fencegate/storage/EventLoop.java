@@ -52,9 +52,8 @@ final class EventLoop implements Agent, AutoCloseable {
         backgroundDriverRinger = new DoorbellRinger(DoorbellAddress.ofDriver(directory));
         // A driver without a doorbell does not ring ours when a datagram arrives.
         final boolean canBeWoken = !hasUdp || driverRinger.connect() && backgroundDriverRinger.connect();
-        final boolean sleeps = config.threading().isWoken()
-                && canBeWoken
-                && doorbell.listen(DoorbellAddress.ofGateway(directory));
+        final boolean sleeps =
+                config.threading().isWoken() && canBeWoken && doorbell.listen(DoorbellAddress.ofGateway(directory));
         idle = sleeps
                 ? new WorkCountIdleStrategy(this::sleep)
                 : config.threading().line().get();

@@ -10,7 +10,7 @@ import io.fencegate.core.login.Credentials;
 import io.fencegate.journal.Journal;
 import io.fencegate.storage.admission.AdmissionAgent;
 import io.fencegate.storage.admission.ConductorErrors;
-import io.fencegate.storage.admission.Logins;
+import io.fencegate.storage.admission.LoginContext;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.CheckpointAgent;
 import io.fencegate.storage.durability.Durability;
@@ -100,7 +100,7 @@ public final class GatewayAgents implements AutoCloseable {
                 .errorHandler(new ConductorErrors()));
         counters = new GatewayCounters(aeron);
         final Handover handover = new Handover(AdmissionAgent.channelsMax(config.sessions()));
-        final Logins logins = new Logins(config.credentials(), counters);
+        final LoginContext logins = new LoginContext(config.credentials(), counters);
         admission = new AdmissionAgent(aeron, config.endpoints(), config.sessions(), handover, replays, logins, clock);
         final IdleStrategy idle = config.threading().isWoken()
                 ? WakeIdleStrategy.timerOnly()

@@ -52,7 +52,7 @@ final class Scheduler {
             final AgentRunner runner = run(agent, idle);
             return () -> runner.close(0, null);
         }
-        final Sleeper sleeper = new Sleeper(hasWork, idle, threading.sleepMaxNs());
+        final OnDemandIdleStrategy sleeper = new OnDemandIdleStrategy(hasWork, idle, threading.sleepMaxNs());
         waker.add(sleeper);
         final AgentRunner runner = run(agent, sleeper);
         return () -> {
@@ -102,10 +102,10 @@ final class Scheduler {
 
     /** Wakes the sleeping agents that have work. Runs on the event loop, after a duty cycle's responses. */
     private static final class Waker implements Agent {
-        private volatile Sleeper[] sleepers = {};
+        private volatile OnDemandIdleStrategy[] sleepers = {};
 
-        void add(final Sleeper sleeper) {
-            final Sleeper[] more = Arrays.copyOf(sleepers, sleepers.length + 1);
+        void add(final OnDemandIdleStrategy sleeper) {
+            final OnDemandIdleStrategy[] more = Arrays.copyOf(sleepers, sleepers.length + 1);
             more[more.length - 1] = sleeper;
             sleepers = more;
         }
@@ -113,7 +113,7 @@ final class Scheduler {
         @Override
         public int doWork() {
             int woken = 0;
-            for (final Sleeper sleeper : sleepers) {
+            for (final OnDemandIdleStrategy sleeper : sleepers) {
                 woken += sleeper.wakeForWork();
             }
             return woken;

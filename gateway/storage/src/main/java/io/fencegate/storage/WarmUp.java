@@ -28,13 +28,13 @@ import io.fencegate.storage.line.GatewayCounter;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
 import io.fencegate.storage.line.OlderRecords;
-import io.fencegate.storage.line.PatientDriver;
 import io.fencegate.storage.line.ReadPosition;
 import io.fencegate.storage.line.ResourceInquiry;
 import io.fencegate.storage.line.Served;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
+import io.fencegate.storage.transport.CounterAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,7 +87,8 @@ public final class WarmUp {
         conductor = aeron.conductorAgentInvoker();
         this.journal = journal;
         fenceSync = SyncAgent.ofFences(journal.fenceLog());
-        final CountersManager privateCounters = new CountersManager(aligned(4 * COUNTERS_LENGTH), aligned(COUNTERS_LENGTH));
+        final CountersManager privateCounters =
+                new CountersManager(aligned(4 * COUNTERS_LENGTH), aligned(COUNTERS_LENGTH));
         counters = new GatewayCounters((typeId, label) -> privateCounters.newCounter(label, typeId));
 
         final String channel = "aeron:ipc?term-length=1m|session-id="
@@ -146,7 +147,7 @@ public final class WarmUp {
                         .useConductorAgentInvoker(true)
                         .errorHandler(RethrowingErrorHandler.INSTANCE))) {
             // The later calls would time out if a killed process has stalled the driver. This one waits for it.
-            new PatientDriver(aeron)
+            new CounterAllocator(aeron)
                     .addCounter(COUNTER_TYPE_ID, "fencegate warm-up")
                     .close();
             new WarmUp(aeron, journal, fences).serve(writes);

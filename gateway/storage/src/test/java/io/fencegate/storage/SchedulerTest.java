@@ -41,7 +41,7 @@ class SchedulerTest {
         Await.until("it sleeps", syncs::isAsleep);
         final int cycles = syncs.cycles.get();
 
-        line.awaitCycles(2 * Sleeper.IDLE_CYCLES_MAX);
+        line.awaitCycles(2 * OnDemandIdleStrategy.IDLE_CYCLES_MAX);
         assertEquals(cycles, syncs.cycles.get());
 
         syncs.doOne();
@@ -62,14 +62,14 @@ class SchedulerTest {
     void whoIsNotWokenHasADutyCycleNowAndThen() {
         start(SchedulerMode.SHARED, TimeUnit.MILLISECONDS.toNanos(1));
 
-        syncs.awaitCycles(2 * Sleeper.IDLE_CYCLES_MAX);
+        syncs.awaitCycles(2 * OnDemandIdleStrategy.IDLE_CYCLES_MAX);
     }
 
     @Test
     void aDedicatedLineLooksAfterNobody() {
         start(SchedulerMode.DEDICATED, EVER_NS);
 
-        syncs.awaitCycles(2 * Sleeper.IDLE_CYCLES_MAX);
+        syncs.awaitCycles(2 * OnDemandIdleStrategy.IDLE_CYCLES_MAX);
         syncs.doOne();
 
         assertEquals(0, syncs.asked.get());
@@ -140,7 +140,7 @@ class SchedulerTest {
         }
 
         boolean isAsleep() {
-            return thread != null && LockSupport.getBlocker(thread) instanceof Sleeper;
+            return thread != null && LockSupport.getBlocker(thread) instanceof OnDemandIdleStrategy;
         }
 
         void doOne() {

@@ -1,6 +1,6 @@
 package io.fencegate.verification;
 
-import io.fencegate.app.Program;
+import io.fencegate.app.RootCommand;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.capacity.CapacityCommand;
 import io.fencegate.verification.combined.CombinedCommand;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 
 /** Fault lab and simulator: {@code ./fencegate chaos} and {@code ./fencegate verify}, as the launcher starts them. */
 @Command(name = "fencegate", description = "Test Fencegate with simulation and fault injection.")
-public final class Verification extends Program {
+public final class Verification extends RootCommand {
     private Verification() {}
 
     /**

@@ -43,8 +43,8 @@ public final class LiveCopy {
     private static final int FENCE_LOG_HEAD_LENGTH = 4096;
     private static final int SCAN_LENGTH = 1 << 16;
 
-    private final Map<Segment, List<String>> complete = new HashMap<>();
-    private final Map<Segment, List<SourceFile>> openSegments = new HashMap<>();
+    private final Map<SegmentKey, List<String>> complete = new HashMap<>();
+    private final Map<SegmentKey, List<SourceFile>> openSegments = new HashMap<>();
     private final List<SourceFile> openState = new ArrayList<>();
     private final List<String> copiedForRound = new ArrayList<>();
     private final JournalDirectory source;
@@ -103,12 +103,12 @@ public final class LiveCopy {
         void discard(String name) throws IOException;
     }
 
-    private record Segment(long generation, int number) implements Comparable<Segment> {
-        private static final Comparator<Segment> ORDER =
-                Comparator.comparingLong(Segment::generation).thenComparingInt(Segment::number);
+    private record SegmentKey(long generation, int number) implements Comparable<SegmentKey> {
+        private static final Comparator<SegmentKey> ORDER =
+                Comparator.comparingLong(SegmentKey::generation).thenComparingInt(SegmentKey::number);
 
         @Override
-        public int compareTo(final Segment other) {
+        public int compareTo(final SegmentKey other) {
             return ORDER.compare(this, other);
         }
     }
@@ -148,7 +148,7 @@ public final class LiveCopy {
     /** Returns null if the round has to be repeated. */
     private End tryRound(final EndFinder endFinder) throws IOException {
         final long generationLast = source.generationLast();
-        final SortedSet<Segment> segments = listSegments();
+        final SortedSet<SegmentKey> segments = listSegments();
         discardRemoved(segments);
         openAhead(segments);
         final List<Long> trimmed = source.trimmed();
@@ -160,12 +160,12 @@ public final class LiveCopy {
         if (end == null || end.generation > generationLast) {
             return null;
         }
-        final Segment last = new Segment(end.generation, end.segment);
-        final SortedSet<Segment> wanted = upTo(last, segments);
+        final SegmentKey last = new SegmentKey(end.generation, end.segment);
+        final SortedSet<SegmentKey> wanted = upTo(last, segments);
         openAhead(wanted);
         copyState(stateEnds);
         boolean isComplete = true;
-        for (final Segment segment : wanted) {
+        for (final SegmentKey segment : wanted) {
             if (!complete.containsKey(segment)
                     && !tryCopy(segment, segment.equals(last) ? end.offset : Long.MAX_VALUE)) {
                 // Retention moves the start of history first. Otherwise this segment is not needed, or is lost.
@@ -175,10 +175,10 @@ public final class LiveCopy {
         return isComplete ? end : null;
     }
 
-    private SortedSet<Segment> listSegments() {
-        final SortedSet<Segment> segments = new TreeSet<>();
+    private SortedSet<SegmentKey> listSegments() {
+        final SortedSet<SegmentKey> segments = new TreeSet<>();
         for (final long generation : source.generations()) {
-            source.segments(generation).forEach(number -> segments.add(new Segment(generation, number)));
+            source.segments(generation).forEach(number -> segments.add(new SegmentKey(generation, number)));
         }
         return segments;
     }
@@ -187,17 +187,17 @@ public final class LiveCopy {
      * Returns the segments up to {@code last}, including those created after the listing, even if they were removed
      * since.
      */
-    private static SortedSet<Segment> upTo(final Segment last, final SortedSet<Segment> listed) {
-        final SortedSet<Segment> wanted = new TreeSet<>(listed.headSet(last));
-        Segment segment = last;
+    private static SortedSet<SegmentKey> upTo(final SegmentKey last, final SortedSet<SegmentKey> listed) {
+        final SortedSet<SegmentKey> wanted = new TreeSet<>(listed.headSet(last));
+        SegmentKey segment = last;
         while (segment.number > 0 && wanted.add(segment) && !listed.contains(segment)) {
-            segment = new Segment(last.generation, segment.number - 1);
+            segment = new SegmentKey(last.generation, segment.number - 1);
         }
         return wanted;
     }
 
-    private void discardRemoved(final SortedSet<Segment> listed) throws IOException {
-        for (final Segment segment : List.copyOf(complete.keySet())) {
+    private void discardRemoved(final SortedSet<SegmentKey> listed) throws IOException {
+        for (final SegmentKey segment : List.copyOf(complete.keySet())) {
             if (!listed.contains(segment)) {
                 discard(complete.remove(segment));
             }
@@ -211,15 +211,15 @@ public final class LiveCopy {
     }
 
     /** The oldest segments are the ones that retention removes next. */
-    private void openAhead(final SortedSet<Segment> segments) throws IOException {
-        for (final Segment segment : segments) {
+    private void openAhead(final SortedSet<SegmentKey> segments) throws IOException {
+        for (final SegmentKey segment : segments) {
             if (openSegments.size() < OPEN_SEGMENTS_MAX && !complete.containsKey(segment)) {
                 tryOpen(segment);
             }
         }
     }
 
-    private boolean tryOpen(final Segment segment) throws IOException {
+    private boolean tryOpen(final SegmentKey segment) throws IOException {
         if (openSegments.containsKey(segment)) {
             return true;
         }
@@ -284,7 +284,7 @@ public final class LiveCopy {
         }
     }
 
-    private boolean tryCopy(final Segment segment, final long end) throws IOException {
+    private boolean tryCopy(final SegmentKey segment, final long end) throws IOException {
         if (!tryOpen(segment)) {
             return false;
         }

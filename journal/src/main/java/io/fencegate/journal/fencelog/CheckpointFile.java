@@ -153,7 +153,8 @@ final class CheckpointFile implements AutoCloseable {
     static Path write(final Path path, final long journalId, final Checkpoint checkpoint, final FenceLedger table)
             throws IOException {
         // The name must be unique, because a command and a gateway may each be writing a checkpoint.
-        final Path temporary = Files.createTempFile(path.getParent(), path.getFileName() + "-", ".new", DEFAULT_PERMISSIONS);
+        final Path temporary =
+                Files.createTempFile(path.getParent(), path.getFileName() + "-", ".new", DEFAULT_PERMISSIONS);
         try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             final EntryEncoder encoder = new EntryEncoder();
             final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH_LENGTH);

@@ -91,7 +91,8 @@ final class EntryEncoder {
 
     ByteBuffer checkpoint(final long journalId, final Checkpoint checkpoint) {
         clear();
-        checkpointHeader.wrapAndApplyHeader(buffer, 0, header)
+        checkpointHeader
+                .wrapAndApplyHeader(buffer, 0, header)
                 .journalId(journalId)
                 .generationLast(checkpoint.generationLast())
                 .generation(checkpoint.generation())

@@ -38,20 +38,24 @@ public final class FenceLog implements AutoCloseable {
     private final int fileLength;
     private final EntryEncoder entryEncoder = new EntryEncoder();
     private final EntryEncoder slotEncoder = new EntryEncoder();
-    private LogFile appending;
+    private FenceLogFileWriter appending;
     private long appendingOffset = ENTRIES_OFFSET;
-    private LogFile syncing;
+    private FenceLogFileWriter syncing;
     private long slotCount;
     private long syncedPosition;
     private volatile boolean diskFull;
     private long lastAttemptNs;
     private volatile boolean isFailed;
-    private volatile LogFile next;
+    private volatile FenceLogFileWriter next;
     private volatile long fileNumber;
     private volatile long appendedOffset;
     private volatile long syncedOffset;
 
-    FenceLog(final JournalDirectory directory, final long journalId, final LogFile file, final Checkpoint checkpoint) {
+    FenceLog(
+            final JournalDirectory directory,
+            final long journalId,
+            final FenceLogFileWriter file,
+            final Checkpoint checkpoint) {
         this.directory = directory;
         this.journalId = journalId;
         fileLength = file.length();
@@ -79,13 +83,13 @@ public final class FenceLog implements AutoCloseable {
             final Checkpoint checkpoint,
             final FenceLedger table,
             final int fileLength) {
-        LogFile file = null;
+        FenceLogFileWriter file = null;
         try {
             directory.removeUnfinished();
             final long number = numberNext(directory);
             // Until the new checkpoint is written, this is an empty preallocated file after the old one, which changes
             // nothing.
-            file = LogFile.create(directory, number, journalId, fileLength);
+            file = FenceLogFileWriter.create(directory, number, journalId, fileLength);
             final CheckpointReplacement replacement = new CheckpointReplacement(directory, journalId, number);
             replacement.put(number, checkpoint, table);
             replacement.removeBelow(number);
@@ -123,7 +127,7 @@ public final class FenceLog implements AutoCloseable {
             if (checkpoint == 0) {
                 // Without a checkpoint, the files are from interrupted first starts, each with a different journalId.
                 Files.delete(directory.fenceLog(number));
-            } else if (number > last && FenceLogFile.isUsed(directory.fenceLog(number))) {
+            } else if (number > last && FenceLogFileReader.isUsed(directory.fenceLog(number))) {
                 last = number;
             }
         }
@@ -179,7 +183,7 @@ public final class FenceLog implements AutoCloseable {
     }
 
     private void switchToNextFile() {
-        final LogFile following = next;
+        final FenceLogFileWriter following = next;
         if (following == null) {
             throw new IllegalStateException(
                     "fence log is full: directory=" + directory.root() + " appendedOffset=" + appendedOffset);
@@ -238,14 +242,14 @@ public final class FenceLog implements AutoCloseable {
     private void syncFiles() throws IOException {
         // A successor is linked before its first entry is appended, so the chain covers every offset already read. The
         // event loop appends to a file until it links the successor, so the file must be synced after the link is seen.
-        for (LogFile following = syncing.successor(); following != null; following = syncing.successor()) {
+        for (FenceLogFileWriter following = syncing.successor(); following != null; following = syncing.successor()) {
             syncing.sync();
             advanceSyncingFile(following);
         }
         syncing.sync();
     }
 
-    private synchronized void advanceSyncingFile(final LogFile following) throws IOException {
+    private synchronized void advanceSyncingFile(final FenceLogFileWriter following) throws IOException {
         syncing.close();
         syncing = following;
         fileNumber = following.number();
@@ -290,7 +294,7 @@ public final class FenceLog implements AutoCloseable {
         }
         lastAttemptNs = nowNs;
         try {
-            next = LogFile.create(directory, lastNumber() + 1, journalId, fileLength);
+            next = FenceLogFileWriter.create(directory, lastNumber() + 1, journalId, fileLength);
             diskFull = false;
             return 1;
         } catch (final IOException e) {
@@ -304,7 +308,7 @@ public final class FenceLog implements AutoCloseable {
 
     /** Follows the successors, because the event loop may have moved to files that no sync has reached yet. */
     private synchronized long lastNumber() {
-        LogFile last = syncing;
+        FenceLogFileWriter last = syncing;
         while (last.successor() != null) {
             last = last.successor();
         }
@@ -330,7 +334,8 @@ public final class FenceLog implements AutoCloseable {
 
     private UncheckedIOException fail(final String operation, final IOException e) {
         isFailed = true;
-        return new UncheckedIOException("fence log I/O failed: directory=" + directory.root() + " failed=" + operation, e);
+        return new UncheckedIOException(
+                "fence log I/O failed: directory=" + directory.root() + " failed=" + operation, e);
     }
 
     /** Syncs the remaining entries and closes the files. Call it after all agents have stopped. */
@@ -344,7 +349,7 @@ public final class FenceLog implements AutoCloseable {
         } catch (final IOException e) {
             throw fail("close", e);
         } finally {
-            for (LogFile file = syncing; file != null; file = file.successor()) {
+            for (FenceLogFileWriter file = syncing; file != null; file = file.successor()) {
                 CloseHelper.quietClose(file);
             }
             CloseHelper.quietClose(next);

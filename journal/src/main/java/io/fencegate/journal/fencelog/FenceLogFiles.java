@@ -24,7 +24,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     private final JournalDirectory directory;
     private final long numberFirst;
     private final CheckpointFile checkpoint;
-    private final List<FenceLogFile> files;
+    private final List<FenceLogFileReader> files;
     private int index;
     private long fileStartOffset;
     private long endOffset;
@@ -35,7 +35,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
             final JournalDirectory directory,
             final long numberFirst,
             final CheckpointFile checkpoint,
-            final List<FenceLogFile> files) {
+            final List<FenceLogFileReader> files) {
         this.directory = directory;
         this.numberFirst = numberFirst;
         this.checkpoint = checkpoint;
@@ -74,14 +74,14 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
 
     private static FenceLogFiles open(final JournalDirectory directory, final long number) throws IOException {
         final CheckpointFile checkpoint = CheckpointFile.open(directory.checkpoint(number));
-        final List<FenceLogFile> files = new ArrayList<>();
+        final List<FenceLogFileReader> files = new ArrayList<>();
         try {
             final List<Long> numbers = directory.fenceLogs();
             final long last = numbers.isEmpty() ? number : numbers.get(numbers.size() - 1);
             for (long i = number; i <= Math.max(last, number); i++) {
-                files.add(FenceLogFile.open(directory.fenceLog(i)));
+                files.add(FenceLogFileReader.open(directory.fenceLog(i)));
             }
-            for (final FenceLogFile log : files) {
+            for (final FenceLogFileReader log : files) {
                 if (log.journalId() != checkpoint.journalId()) {
                     throw new JournalCorruptException(
                             log.file(),
@@ -124,13 +124,13 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
 
     @Override
     public long syncedOffset() {
-        return files.stream().mapToLong(FenceLogFile::syncedOffset).max().orElse(0);
+        return files.stream().mapToLong(FenceLogFileReader::syncedOffset).max().orElse(0);
     }
 
     @Override
     public boolean next(final EntryView entry) {
         while (index < files.size()) {
-            final FenceLogFile log = files.get(index);
+            final FenceLogFileReader log = files.get(index);
             if (!isAfterDefect) {
                 file = log.file();
             }
@@ -156,7 +156,10 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     public long syncedPosition() {
         return Math.max(
                 checkpoint().syncedPosition(),
-                files.stream().mapToLong(FenceLogFile::syncedPosition).max().orElse(0));
+                files.stream()
+                        .mapToLong(FenceLogFileReader::syncedPosition)
+                        .max()
+                        .orElse(0));
     }
 
     @Override

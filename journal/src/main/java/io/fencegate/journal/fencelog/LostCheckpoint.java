@@ -40,7 +40,7 @@ public record LostCheckpoint(
         long slots = 0;
         long synced = 0;
         for (final long logNumber : directory.fenceLogs()) {
-            try (FenceLogFile file = FenceLogFile.open(directory.fenceLog(logNumber))) {
+            try (FenceLogFileReader file = FenceLogFileReader.open(directory.fenceLog(logNumber))) {
                 slots = Math.max(slots, logNumber < number ? 0 : file.slotCount());
                 synced = Math.max(synced, file.syncedPosition());
             } catch (final JournalCorruptException | JournalForeignException alsoDamaged) {
@@ -53,7 +53,7 @@ public record LostCheckpoint(
     private static LostCheckpoint of(final JournalDirectory directory, final long number, final long synced)
             throws IOException {
         final EntryView entry = new EntryView();
-        try (FenceLogFile first = FenceLogFile.open(directory.fenceLog(number))) {
+        try (FenceLogFileReader first = FenceLogFileReader.open(directory.fenceLog(number))) {
             final boolean isEmpty = !first.next(0, entry);
             return !isEmpty && entry.kind() == EntryView.Kind.DEFECT
                     ? null

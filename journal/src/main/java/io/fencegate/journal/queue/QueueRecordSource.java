@@ -39,7 +39,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private final long journalId;
     private final boolean live;
     private final NanoClock clock;
-    private final SegmentAhead nextSegment;
+    private final NextSegmentTracker nextSegment;
     private final Map<Long, ReadEnd> readEnds = new HashMap<>();
     private NavigableSet<Long> generations;
     private long generation;
@@ -68,9 +68,9 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         this.clock = clock;
         this.journalId = journalId;
         this.live = live;
-        nextSegment = new SegmentAhead(directory, journalId, live, clock);
+        nextSegment = new NextSegmentTracker(directory, journalId, live, clock);
         generations = new TreeSet<>(directory.generations());
-        generationsListedNs = clock.nanoTime() - SegmentAhead.CHECK_INTERVAL_NS;
+        generationsListedNs = clock.nanoTime() - NextSegmentTracker.CHECK_INTERVAL_NS;
         file = directory.root();
     }
 
@@ -129,7 +129,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         if (following == null) {
             // A generation found now is entered on the next call, so that records appended to this one meanwhile are
             // read first.
-            if (live && clock.nanoTime() - generationsListedNs >= SegmentAhead.CHECK_INTERVAL_NS) {
+            if (live && clock.nanoTime() - generationsListedNs >= NextSegmentTracker.CHECK_INTERVAL_NS) {
                 generationsListedNs = clock.nanoTime();
                 generations = new TreeSet<>(directory.generations());
             }
@@ -283,9 +283,12 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
             if (number >= readEnd.segment() && Files.exists(directory.segmentFile(truncatedGeneration, number))) {
                 final long[] range = scanSegment(truncatedGeneration, number, readEnd, record -> {});
                 if (range[1] > range[0]) {
-                    final String name = directory.generation(truncatedGeneration).getFileName() + "-from-" + position + "-"
+                    final String name = directory
+                                    .generation(truncatedGeneration)
+                                    .getFileName() + "-from-" + position + "-"
                             + directory.segment(truncatedGeneration, number).getFileName();
-                    tails.add(new SegmentTail(directory.segmentFile(truncatedGeneration, number), range[0], range[1], name));
+                    tails.add(new SegmentTail(
+                            directory.segmentFile(truncatedGeneration, number), range[0], range[1], name));
                 }
             }
         }

@@ -21,12 +21,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class SegmentReads implements AutoCloseable {
     private static final int FILES_OPEN_MAX = 64;
 
-    private record Opened(long key, Path path, SegmentFile file) {}
+    private record OpenFile(long key, Path path, SegmentFile file) {}
 
     private final JournalDirectory directory;
     private final long journalId;
-    private final Long2ObjectHashMap<Opened> files = new Long2ObjectHashMap<>();
-    private final Deque<Opened> order = new ArrayDeque<>();
+    private final Long2ObjectHashMap<OpenFile> files = new Long2ObjectHashMap<>();
+    private final Deque<OpenFile> order = new ArrayDeque<>();
 
     public SegmentReads(final JournalDirectory directory, final long journalId) {
         this.directory = directory;
@@ -41,7 +41,7 @@ public final class SegmentReads implements AutoCloseable {
     public boolean read(final long generation, final long locator, final RecordView record) {
         final int segment = SegmentLocator.segment(locator);
         final long key = SegmentLocator.key(generation, segment);
-        Opened opened = files.get(key);
+        OpenFile opened = files.get(key);
         try {
             if (opened == null) {
                 final Path path = directory.segmentFile(generation, segment);
@@ -59,17 +59,17 @@ public final class SegmentReads implements AutoCloseable {
         return true;
     }
 
-    private Opened open(final long key, final Path path, final SegmentId id) throws IOException {
+    private OpenFile open(final long key, final Path path, final SegmentId id) throws IOException {
         if (order.size() == FILES_OPEN_MAX) {
             evict(order.getFirst());
         }
-        final Opened opened = new Opened(key, path, SegmentFile.forReads(path, id));
+        final OpenFile opened = new OpenFile(key, path, SegmentFile.forReads(path, id));
         files.put(key, opened);
         order.addLast(opened);
         return opened;
     }
 
-    private void evict(final Opened opened) {
+    private void evict(final OpenFile opened) {
         if (opened != null) {
             order.remove(opened);
             files.remove(opened.key());
@@ -79,7 +79,7 @@ public final class SegmentReads implements AutoCloseable {
 
     /** Closes the files that have been removed, which frees their disk space. */
     public void closeRemoved() {
-        for (final Opened opened : List.copyOf(order)) {
+        for (final OpenFile opened : List.copyOf(order)) {
             if (Files.notExists(opened.path())) {
                 evict(opened);
             }

@@ -240,7 +240,8 @@ public final class FenceLedger implements AutoCloseable {
         if (handle < 0 || handle > known) {
             return unknown(handle, known);
         }
-        final String violation = name.capacity() == 0 ? "a fence has no name: handle=" + handle : bindName(handle, name);
+        final String violation =
+                name.capacity() == 0 ? "a fence has no name: handle=" + handle : bindName(handle, name);
         if (violation != null) {
             return violation;
         }

@@ -51,8 +51,8 @@ public final class FenceLogAudit {
         int count = 0;
         while (fenceLog.nextResource(stored)) {
             if (stored.handle() != count || !matchesRecords()) {
-                throw corrupt(
-                        "checkpoint does not match the records: handle=" + stored.handle() + " name=" + stored.nameText());
+                throw corrupt("checkpoint does not match the records: handle=" + stored.handle() + " name="
+                        + stored.nameText());
             }
             count++;
         }

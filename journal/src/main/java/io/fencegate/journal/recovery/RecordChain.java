@@ -152,7 +152,9 @@ public final class RecordChain {
      * takes over.
      */
     private boolean isVoid(final long laterGeneration) {
-        return checkpoint.position() > 0 && laterGeneration > checkpoint.generation() && laterGeneration < checkpoint.generationLast();
+        return checkpoint.position() > 0
+                && laterGeneration > checkpoint.generation()
+                && laterGeneration < checkpoint.generationLast();
     }
 
     private boolean follows(final RecordView record) {

@@ -33,7 +33,7 @@ class FenceLogTest {
     private long token;
 
     /** A file that knows whether all of it is on disk, and lets something happen behind its first sync. */
-    private static final class WatchedFile extends LogFile {
+    private static final class WatchedFile extends FenceLogFileWriter {
         private boolean isOnDisk = true;
         private Runnable meanwhile;
 

@@ -1,7 +1,7 @@
 package io.fencegate.benchmarks.peers.server;
 
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.benchmarks.rig.FreeEndpoints;
 import io.fencegate.tuning.Profile;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class FencegateServer implements AutoCloseable {
                         Settings.GATEWAY_UDP_RESPONSES,
                         udp.get(1))
                 .forEach((setting, value) -> command.add("--set=" + setting.name() + "=" + value));
-        endpointsFile = StateDirectory.endpointsFile(directory);
+        endpointsFile = DataDirectory.endpointsFile(directory);
         spins = "spin".equals(Profile.named(profile).values().get(Settings.THREADS_IDLE.name()));
         process = ServerProcess.start(command, directory, 0, "TERM", started -> Files.exists(endpointsFile));
     }

@@ -14,8 +14,8 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.storage.flow.GatewayRules;
-import io.fencegate.storage.flow.LawParts;
 import io.fencegate.storage.flow.Recorder;
+import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.SyncProgress;
 import io.fencegate.storage.flow.Tally;
@@ -79,7 +79,7 @@ final class LineStage implements AutoCloseable {
                 WireLimits.PAYLOAD_LENGTH_MAX,
                 SessionLimits.DEFAULT.answersPendingMax());
         publisher = Doors.answerPublisher(answers, facts, journal.reader(), fences);
-        final LawParts parts = new LawParts(fences, Sealer.none(), recorder, (SyncProgress) recorder, false);
+        final RulesContext parts = new RulesContext(fences, Sealer.none(), recorder, (SyncProgress) recorder, false);
         law = new ServingRules(parts, SessionLimits.DEFAULT, publisher, new NoTally());
         adapter = Doors.requestAdapter(law.requests());
         turn();

@@ -8,7 +8,7 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Progress;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.journal.JournalChoice;
-import io.fencegate.app.launch.Lifetime;
+import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.journal.JournalBackup;
 import io.fencegate.journal.JournalHash;
 import io.fencegate.journal.JournalReader;
@@ -242,7 +242,7 @@ public final class AuditCommand implements Callable<Integer> {
     }
 
     private void follow(final JournalReader reader, final RecordHandler handler, final RowPrinter rows) {
-        try (Lifetime shutdown = Lifetime.install()) {
+        try (ShutdownSignal shutdown = ShutdownSignal.install()) {
             while (!shutdown.isRequested() && !reader.isDone()) {
                 if (reader.poll(handler, POLL_LIMIT) > 0) {
                     rows.flush();
@@ -256,7 +256,8 @@ public final class AuditCommand implements Callable<Integer> {
     private void printTornTail(final Cut truncation) {
         if (truncation != null) {
             terminal.printNotice((copy ? "this copy has a torn tail: " : "ignoring data after the end of the journal: ")
-                    + "file=" + truncation.file() + " position=" + truncation.position() + " reason: " + truncation.reason());
+                    + "file=" + truncation.file() + " position=" + truncation.position() + " reason: "
+                    + truncation.reason());
         }
     }
 

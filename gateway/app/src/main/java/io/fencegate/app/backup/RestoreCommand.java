@@ -1,20 +1,20 @@
 package io.fencegate.app.backup;
 
-import io.fencegate.app.calls.CallCommand;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Progress;
-import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.launch.Assembly;
+import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.app.launch.PartitionDirectories;
 import io.fencegate.app.launch.StoppedSequencer;
+import io.fencegate.app.request.ClientCommand;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.journal.Floor;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
             "Exit codes: 0 restored; 1 the sequencer refused the lease; 2 invalid usage, no backup, a journal is in the way, the"
                     + " floor is too low, or the disk is full; 3 sequencer unreachable; 4 the backup is incomplete or damaged."
         })
-public final class RestoreCommand extends CallCommand {
+public final class RestoreCommand extends ClientCommand {
     private static final Duration TTL = Duration.ofSeconds(1);
     private static final Duration WAIT = Duration.ofSeconds(5);
     private static final String FLOOR_ADVICE = "; pass --floor with a token above all that were issued before";
@@ -74,14 +74,14 @@ public final class RestoreCommand extends CallCommand {
     private long floor;
 
     public RestoreCommand(final Terminal terminal) {
-        super(terminal, Side.SEQUENCER);
+        super(terminal, Target.SEQUENCER);
     }
 
     @Override
     protected void prepare() {
         requireName(lease);
         if (floorText != null) {
-            floor = floorText.contains("/") ? Shapes.parseToken(floorText) : Shapes.parseNumber("--floor", floorText);
+            floor = floorText.contains("/") ? Formats.parseToken(floorText) : Formats.parseNumber("--floor", floorText);
         }
     }
 
@@ -145,7 +145,7 @@ public final class RestoreCommand extends CallCommand {
                     "there is no sequencer to get a token floor from; name one with --sequencer"
                             + FLOOR_ADVICE.replace(";", ", or"));
         }
-        try (Assembly components = new Assembly(() -> false)) {
+        try (Components components = new Components(() -> false)) {
             super.run(StoppedSequencer.launch(settings, directory, terminal(), components), directory);
         }
     }

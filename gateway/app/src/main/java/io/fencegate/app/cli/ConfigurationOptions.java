@@ -3,7 +3,7 @@ package io.fencegate.app.cli;
 import io.fencegate.app.config.AeronSettings;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.Contradictions;
+import io.fencegate.app.config.ConfigurationValidator;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
@@ -90,8 +90,9 @@ public final class ConfigurationOptions {
         final Configuration configuration = validate(sources);
         for (final Setting<?> setting : configuration.settings()) {
             if (ValueSyntax.isLiteralPath(setting.name(), configuration.text(setting))) {
-                terminal.printNotice(setting.name() + " is taken literally, because a path of exactly that name exists: "
-                        + Path.of(configuration.text(setting)).toAbsolutePath());
+                terminal.printNotice(
+                        setting.name() + " is taken literally, because a path of exactly that name exists: "
+                                + Path.of(configuration.text(setting)).toAbsolutePath());
             }
         }
         return configuration;
@@ -122,7 +123,7 @@ public final class ConfigurationOptions {
         try {
             AeronSettings.apply(sources);
             final Configuration configuration = Configuration.of(Settings.all(), sources);
-            Contradictions.check(configuration);
+            ConfigurationValidator.check(configuration);
             return configuration;
         } catch (final ConfigurationException invalid) {
             System.setProperties(before);

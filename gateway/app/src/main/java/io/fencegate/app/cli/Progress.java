@@ -76,7 +76,9 @@ public final class Progress implements AutoCloseable {
                         return;
                     }
                     final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-                    terminal.err().print(ERASE_LINE + terminal.screen().err(Paint.FAINT, message + " (" + seconds + " s)"));
+                    terminal.err()
+                            .print(ERASE_LINE
+                                    + terminal.screen().err(TextStyle.FAINT, message + " (" + seconds + " s)"));
                     terminal.err().flush();
                     isShown = true;
                     await(REPAINT_NS);

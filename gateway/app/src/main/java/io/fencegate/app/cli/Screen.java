@@ -33,12 +33,12 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
     }
 
     /** Styles one line for standard output, if that is coloured. */
-    public String out(final Paint style, final String text) {
+    public String out(final TextStyle style, final String text) {
         return outHasColors ? style.apply(text) : text;
     }
 
     /** Styles one line for standard error, if that is coloured. */
-    public String err(final Paint style, final String text) {
+    public String err(final TextStyle style, final String text) {
         return errHasColors ? style.apply(text) : text;
     }
 

@@ -58,7 +58,7 @@ public final class ServerLog implements AutoCloseable {
         final ServerLog log = current;
         if (log != null) {
             final String line = log.line(level, message);
-            Aside.submit(() -> log.err.println(line));
+            AsyncOutput.submit(() -> log.err.println(line));
         }
     }
 
@@ -68,7 +68,7 @@ public final class ServerLog implements AutoCloseable {
 
     @Override
     public void close() {
-        Aside.flush();
+        AsyncOutput.flush();
         if (current == this) {
             current = null;
         }

@@ -66,12 +66,12 @@ public record Terminal(
 
     /** Like {@link #printNotice}, but on a background thread, for callers that must not block. */
     public void printNoticeAsync(final String message) {
-        Aside.submit(() -> printNotice(message));
+        AsyncOutput.submit(() -> printNotice(message));
     }
 
     /** Prints an error message on standard error. */
     public void printError(final String message) {
-        err.println(screen.err(Paint.RED, "fencegate:") + " " + NameText.printable(message));
+        err.println(screen.err(TextStyle.RED, "fencegate:") + " " + NameText.printable(message));
         err.flush();
     }
 

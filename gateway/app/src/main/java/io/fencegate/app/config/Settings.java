@@ -132,10 +132,10 @@ public final class Settings {
             "UDP host:port of the gateway's control endpoint, from which clients receive responses."
                     + " Set it together with gateway.udp.requests.");
 
-    public static final Setting<Optional<Majority>> GATEWAY_NODES = new Setting<>(
+    public static final Setting<Optional<ClusterSize>> GATEWAY_NODES = new Setting<>(
             "gateway.nodes",
             "",
-            Readers.optional(Majority::read),
+            Readers.optional(ClusterSize::read),
             "Number of gateways that fencegate up runs: 1, or 3 or 5 members of a replicated gateway."
                     + " Empty: 1, or with journal.durability=replicated those in gateway.members, or else 3.");
 
@@ -254,10 +254,10 @@ public final class Settings {
             "Shared-memory directory for media driver buffers. Empty:"
                     + " /dev/shm if it is writable, otherwise the temporary directory.");
 
-    public static final Setting<Majority> SEQUENCER_NODES = new Setting<>(
+    public static final Setting<ClusterSize> SEQUENCER_NODES = new Setting<>(
             "sequencer.nodes",
             "3",
-            Majority::read,
+            ClusterSize::read,
             "Number of sequencer nodes: 1, 3 or 5. Leases are granted while a majority is running."
                     + " Not needed with sequencer.members.");
 
@@ -402,7 +402,7 @@ public final class Settings {
     /** Returns whether {@code journal.durability} is {@code replicated}, or {@code gateway.nodes} is above 1. */
     public static boolean isReplicated(final Configuration configuration) {
         return REPLICATED.equalsIgnoreCase(configuration.text(JOURNAL_DURABILITY))
-                || configuration.get(GATEWAY_NODES).orElse(Majority.ONE) != Majority.ONE;
+                || configuration.get(GATEWAY_NODES).orElse(ClusterSize.ONE) != ClusterSize.ONE;
     }
 
     private static Durability readDurability(final String text) {

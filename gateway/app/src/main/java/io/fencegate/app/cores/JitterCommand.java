@@ -1,6 +1,5 @@
 package io.fencegate.app.cores;
 
-import io.fencegate.app.calls.Durations;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
@@ -8,9 +7,10 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
+import io.fencegate.app.request.Durations;
 import io.fencegate.tuning.LinuxHost;
+import io.fencegate.tuning.cpu.CpuJitter;
 import io.fencegate.tuning.cpu.CpuList;
-import io.fencegate.tuning.cpu.Jitter;
 import io.fencegate.tuning.cpu.KernelFiles;
 import io.fencegate.tuning.cpu.Topology;
 import java.util.Locale;
@@ -80,13 +80,13 @@ public final class JitterCommand implements Callable<Integer> {
                 Durations.read("--duration", duration, DURATION_MIN_MS).toNanos();
         final int cpu =
                 core != null ? core : Pinning.plan(configuration).eventLoop().id();
-        final Jitter jitter = measure(cpu, durationNs);
+        final CpuJitter jitter = measure(cpu, durationNs);
         terminal.print(output.json() ? json(cpu, jitter).toString() : text(cpu, jitter));
         return ExitCode.DONE.code();
     }
 
     /** Measures on a new thread, so that the caller's affinity stays as it is. */
-    private static Jitter measure(final int cpu, final long durationNs) {
+    private static CpuJitter measure(final int cpu, final long durationNs) {
         final KernelFiles files = new LinuxHost()::text;
         return Topology.find(files, cpu)
                 .flatMap(found -> CompletableFuture.supplyAsync(
@@ -98,15 +98,15 @@ public final class JitterCommand implements Callable<Integer> {
                                 + CpuList.format(Topology.read(files).ids())));
     }
 
-    private static Optional<Jitter> spinOn(final int cpu, final long durationNs) {
+    private static Optional<CpuJitter> spinOn(final int cpu, final long durationNs) {
         if (!new ProcessThreads().tryMove(0, Set.of(cpu))) {
             return Optional.empty();
         }
-        Jitter.measure(SystemNanoClock.INSTANCE, WARM_UP_NS);
-        return Optional.of(Jitter.measure(SystemNanoClock.INSTANCE, durationNs));
+        CpuJitter.measure(SystemNanoClock.INSTANCE, WARM_UP_NS);
+        return Optional.of(CpuJitter.measure(SystemNanoClock.INSTANCE, durationNs));
     }
 
-    private static JsonObject json(final int cpu, final Jitter jitter) {
+    private static JsonObject json(final int cpu, final CpuJitter jitter) {
         final JsonObject json = new JsonObject()
                 .put("core", cpu)
                 .put("elapsedNs", jitter.elapsedNs())
@@ -118,7 +118,7 @@ public final class JitterCommand implements Callable<Integer> {
         return json;
     }
 
-    private static String text(final int cpu, final Jitter jitter) {
+    private static String text(final int cpu, final CpuJitter jitter) {
         final double seconds = jitter.elapsedNs() / 1e9;
         final StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
@@ -138,6 +138,6 @@ public final class JitterCommand implements Callable<Integer> {
     }
 
     private static long thresholdUs(final int index) {
-        return TimeUnit.NANOSECONDS.toMicros(Jitter.THRESHOLDS_NS.get(index));
+        return TimeUnit.NANOSECONDS.toMicros(CpuJitter.THRESHOLDS_NS.get(index));
     }
 }

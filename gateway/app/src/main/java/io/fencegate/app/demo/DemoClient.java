@@ -1,7 +1,7 @@
 package io.fencegate.app.demo;
 
-import io.fencegate.app.process.Facts;
-import io.fencegate.app.process.Orders;
+import io.fencegate.app.process.LineMessage;
+import io.fencegate.app.process.RequestReader;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.LastRecord;
@@ -48,15 +48,15 @@ public final class DemoClient {
         try (FencegateClient client = FencegateClient.connect(config);
                 DemoStorage storage =
                         isFenced ? new FencedStorage(client) : new UnfencedStorage(Integer.parseInt(args[2]))) {
-            System.out.println(Facts.of("ready").with("clientId", String.format("%016x", client.clientId())));
+            System.out.println(LineMessage.of("ready").with("clientId", String.format("%016x", client.clientId())));
             new DemoClient(client, storage).serve();
         }
     }
 
     private void serve() throws IOException, InterruptedException {
-        final Orders requests = Orders.of(System.in);
+        final RequestReader requests = RequestReader.of(System.in);
         while (!requests.hasEnded()) {
-            final Facts request = requests.take(POLL_MS);
+            final LineMessage request = requests.take(POLL_MS);
             if (request == null) {
                 client.poll();
             } else {
@@ -65,7 +65,7 @@ public final class DemoClient {
         }
     }
 
-    private Facts execute(final Facts request) throws IOException {
+    private LineMessage execute(final LineMessage request) throws IOException {
         try {
             return switch (request.type()) {
                 case "acquire" -> acquire(request);
@@ -75,22 +75,22 @@ public final class DemoClient {
                 default -> throw new IllegalArgumentException("unknown demo command: " + request.type());
             };
         } catch (final FencegateException failed) {
-            return Facts.of("failed").with("reason", failed.getMessage());
+            return LineMessage.of("failed").with("reason", failed.getMessage());
         }
     }
 
-    private Facts acquire(final Facts request) {
+    private LineMessage acquire(final LineMessage request) {
         final Lease lease = client.acquire(
                 request.text("resource"),
                 Duration.ofMillis(request.number("ttlMs")),
                 Duration.ofMillis(request.number("waitMs")));
         grant = lease.grant();
-        return Facts.of("granted").with("token", grant.token()).with("ttlMs", grant.ttlMs());
+        return LineMessage.of("granted").with("token", grant.token()).with("ttlMs", grant.ttlMs());
     }
 
-    private Facts read(final Facts request) {
+    private LineMessage read(final LineMessage request) {
         final LastRecord last = client.read(request.text("resource"));
-        return Facts.of("found")
+        return LineMessage.of("found")
                 .with("text", new String(last.payload(), StandardCharsets.UTF_8))
                 .with("token", last.token())
                 .with("sequence", last.sequence())

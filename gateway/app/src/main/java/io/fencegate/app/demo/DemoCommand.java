@@ -8,7 +8,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.cores.Pinning;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.tuning.Profile;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,20 +73,20 @@ public final class DemoCommand implements Callable<Integer> {
         Pinning.of(Configuration.of(
                 Settings.all(),
                 List.of(Settings.profile(System.getProperty("fencegate.profile", Profile.DEFAULT_NAME)))));
-        final Timeline report = new Timeline(terminal, output.json());
-        try (Stage deployment = Stage.open(keep, "fencegate-demo-")) {
+        final DemoReport report = new DemoReport(terminal, output.json());
+        try (LocalDeployment deployment = LocalDeployment.open(keep, "fencegate-demo-")) {
             if (unfenced) {
-                new UnfencedStory(deployment, report).run();
+                new UnfencedScenario(deployment, report).run();
             } else if (replicated) {
                 new ReplicatedScenario(deployment, report).run();
             } else {
-                new FencedStory(deployment, report).run();
+                new FencedScenario(deployment, report).run();
             }
         }
         return end(report).code();
     }
 
-    private ExitCode end(final Timeline report) {
+    private ExitCode end(final DemoReport report) {
         final boolean held = report.allHeld();
         report.blankLine();
         if (output.json()) {

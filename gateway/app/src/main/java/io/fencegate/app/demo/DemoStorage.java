@@ -1,6 +1,6 @@
 package io.fencegate.app.demo;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.core.grant.Grant;
 import java.io.IOException;
 
@@ -16,7 +16,7 @@ interface DemoStorage extends AutoCloseable {
      * @return an {@code opened} or {@code refused} message
      * @throws IOException if the storage is unreachable
      */
-    Facts open(Grant grant) throws IOException;
+    LineMessage open(Grant grant) throws IOException;
 
     /**
      * Writes one line.
@@ -24,7 +24,7 @@ interface DemoStorage extends AutoCloseable {
      * @return an {@code accepted} or {@code refused} message
      * @throws IOException if the storage is unreachable
      */
-    Facts write(String text) throws IOException;
+    LineMessage write(String text) throws IOException;
 
     @Override
     void close();

@@ -1,6 +1,6 @@
 package io.fencegate.app.demo;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
@@ -24,11 +24,11 @@ final class FencedStorage implements DemoStorage {
     }
 
     @Override
-    public Facts open(final Grant grant) {
+    public LineMessage open(final Grant grant) {
         CloseHelper.close(writer);
         try {
             writer = client.open(grant);
-            return Facts.of("opened")
+            return LineMessage.of("opened")
                     .with("lastToken", writer.opened().lastToken())
                     .with("lastSequence", writer.opened().lastSequence())
                     .with("sequence", writer.opened().sequenceLast());
@@ -38,10 +38,10 @@ final class FencedStorage implements DemoStorage {
     }
 
     @Override
-    public Facts write(final String text) {
+    public LineMessage write(final String text) {
         try {
             final Receipt receipt = writer.write(text.getBytes(StandardCharsets.UTF_8));
-            return Facts.of("accepted")
+            return LineMessage.of("accepted")
                     .with("verdict", receipt.verdict())
                     .with("sequence", receipt.sequence())
                     .with("generation", receipt.generation())
@@ -56,8 +56,8 @@ final class FencedStorage implements DemoStorage {
         CloseHelper.close(writer);
     }
 
-    private static Facts refusal(final RefusedException refused) {
-        return Facts.of("refused")
+    private static LineMessage refusal(final RefusedException refused) {
+        return LineMessage.of("refused")
                 .with("verdict", refused.verdict())
                 .with("token", refused.token())
                 .with("fenceToken", refused instanceof StaleTokenException stale ? stale.fenceToken() : 0);

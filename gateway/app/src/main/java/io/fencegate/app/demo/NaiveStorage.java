@@ -1,6 +1,6 @@
 package io.fencegate.app.demo;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -47,7 +47,7 @@ public final class NaiveStorage {
             final Thread listener = new Thread(() -> listen(server, file), "listener");
             listener.setDaemon(true);
             listener.start();
-            System.out.println(Facts.of("ready").with("port", server.getLocalPort()));
+            System.out.println(LineMessage.of("ready").with("port", server.getLocalPort()));
             while (System.in.read() >= 0) {
                 // Only the end of the input matters.
                 continue;

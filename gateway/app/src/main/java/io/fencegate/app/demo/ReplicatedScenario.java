@@ -4,16 +4,16 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.MemberAddresses;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.SharedMemory;
-import io.fencegate.app.launch.StateDirectory;
-import io.fencegate.app.process.Actor;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Facts;
-import io.fencegate.app.process.Role;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LineMessage;
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
+import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.app.stat.GatewayLeader;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalHash;
@@ -51,29 +51,29 @@ final class ReplicatedScenario {
 
     private final Configuration defaults = Configuration.of(Settings.all(), List.of());
     private final List<ChildProcess> members = new ArrayList<>();
-    private final Stage deployment;
-    private final Timeline report;
+    private final LocalDeployment deployment;
+    private final DemoReport report;
     private final String sealKey;
     private String addresses;
 
-    ReplicatedScenario(final Stage deployment, final Timeline report) {
+    ReplicatedScenario(final LocalDeployment deployment, final DemoReport report) {
         this.deployment = deployment;
         this.report = report;
-        sealKey = Settings.SEAL_KEY_FILE.name() + "=" + StateDirectory.sealKey(deployment.directory());
+        sealKey = Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(deployment.directory());
     }
 
     void run() {
         report.title("A paused client is fenced. While its successor writes, the gateway's leader is killed and its"
                 + " data is deleted.");
-        final Cast steps = start();
+        final ScenarioSteps steps = start();
         steps.runFirstHolder();
         steps.runSecondHolder();
-        final Facts late = steps.resumeFirstHolder();
+        final LineMessage late = steps.resumeFirstHolder();
         report.step("gateway", "responds to A's write: " + late.describe());
 
         final int leader = leader();
         final boolean isInOrder = streamAndKill(steps, leader);
-        final Facts reopened = steps.reopenAsFirstHolder();
+        final LineMessage reopened = steps.reopenAsFirstHolder();
         report.step("gateway", "responds to A's open at the new leader: " + reopened.describe());
 
         deployment.awaitServer(launchMember(leader, "member " + leader + " again"));
@@ -98,19 +98,20 @@ final class ReplicatedScenario {
                         .allMatch(journal -> JournalVerifier.verify(journal).isIntact()));
     }
 
-    private Cast start() {
-        SealKeyFile.create(StateDirectory.sealKey(deployment.directory()));
+    private ScenarioSteps start() {
+        SealKeyFile.create(DataDirectory.sealKey(deployment.directory()));
         report.step("gateway", "starting " + MEMBERS + " members, which form a cluster and elect a leader");
         launchMembers();
-        final Role sequencer = deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
+        final ServerProcess sequencer =
+                deployment.startServer("sequencer", "sequencer", "--nodes", "1", "--set", sealKey);
         report.step("sequencer", "started, pid=" + sequencer.process().pid());
-        final Role driver = deployment.startServer("driver", "driver");
-        final List<Role> ready = awaitMembers();
+        final ServerProcess driver = deployment.startServer("driver", "driver");
+        final List<ServerProcess> ready = awaitMembers();
         report.step(
                 "gateway",
                 "started with " + MEMBERS + " members, pids="
                         + members.stream().map(ChildProcess::pid).toList());
-        final Cast steps = new Cast(deployment, report, sequencer, driver);
+        final ScenarioSteps steps = new ScenarioSteps(deployment, report, sequencer, driver);
         steps.startClients(ready.get(0).endpoint(Settings.CLIENT_GATEWAY_CHANNEL));
         return steps;
     }
@@ -128,7 +129,7 @@ final class ReplicatedScenario {
     /**
      * Another program can take a port before a member binds it. That member exits, and all start again on other ports.
      */
-    private List<Role> awaitMembers() {
+    private List<ServerProcess> awaitMembers() {
         for (int attempt = 1; ; attempt++) {
             try {
                 return awaitReady();
@@ -141,7 +142,8 @@ final class ReplicatedScenario {
             }
             for (int id = 0; id < MEMBERS; id++) {
                 members.get(id).close();
-                IoUtil.delete(GatewayDirectory.member(deployment.directory(), id).toFile(), false);
+                IoUtil.delete(
+                        GatewayDirectory.member(deployment.directory(), id).toFile(), false);
             }
             members.clear();
             launchMembers();
@@ -149,7 +151,7 @@ final class ReplicatedScenario {
     }
 
     /** Polls all members in turn, because the others wait for ever for one that has exited. */
-    private List<Role> awaitReady() {
+    private List<ServerProcess> awaitReady() {
         final Map<ChildProcess, String> readyLines = new HashMap<>();
         await(
                 () -> {
@@ -159,7 +161,7 @@ final class ReplicatedScenario {
                 count -> count == MEMBERS);
         return members.stream()
                 .map(member -> readyLines.containsKey(member)
-                        ? new Role(member, readyLines.get(member))
+                        ? new ServerProcess(member, readyLines.get(member))
                         : deployment.awaitServer(member))
                 .toList();
     }
@@ -172,8 +174,8 @@ final class ReplicatedScenario {
     }
 
     /** Returns whether each write was accepted with the next sequence number. */
-    private boolean streamAndKill(final Cast steps, final int leader) {
-        final Actor client = steps.clientB();
+    private boolean streamAndKill(final ScenarioSteps steps, final int leader) {
+        final WorkerProcess client = steps.clientB();
         report.step("client B", "writes " + STREAM_LENGTH + " records");
         boolean isInOrder = true;
         int requested = 0;
@@ -181,14 +183,15 @@ final class ReplicatedScenario {
         long pauseMaxNs = 0;
         for (int done = 0; done < STREAM_LENGTH; done++) {
             for (; requested < Math.min(STREAM_LENGTH, done + BACKLOG); requested++) {
-                client.send(Facts.of("write").with("text", "record " + requested));
+                client.send(LineMessage.of("write").with("text", "record " + requested));
             }
             if (done == STREAM_LENGTH / 2) {
                 members.get(leader).kill();
-                IoUtil.delete(GatewayDirectory.member(deployment.directory(), leader).toFile(), false);
+                IoUtil.delete(
+                        GatewayDirectory.member(deployment.directory(), leader).toFile(), false);
                 report.step("member " + leader, "the leader is killed (kill -9), and its directory is deleted");
             }
-            final Facts written = client.await();
+            final LineMessage written = client.await();
             if (!written.type().equals("accepted")) {
                 throw new CommandException(
                         ExitCode.VIOLATION, "the scenario failed: a write got " + written.describe());
@@ -222,7 +225,7 @@ final class ReplicatedScenario {
                 .toList();
     }
 
-    private static boolean isStale(final Facts response, final Cast steps) {
+    private static boolean isStale(final LineMessage response, final ScenarioSteps steps) {
         return response.type().equals("refused")
                 && response.text("verdict").equals(Verdict.STALE_TOKEN.name())
                 && response.number("token") == steps.tokenA()

@@ -1,6 +1,6 @@
 package io.fencegate.app.demo;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.core.grant.Grant;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -32,17 +32,17 @@ final class UnfencedStorage implements DemoStorage {
     }
 
     @Override
-    public Facts open(final Grant grant) throws IOException {
+    public LineMessage open(final Grant grant) throws IOException {
         offset = call(NaiveStorage.END, new byte[0]);
-        return Facts.of("opened").with("offset", offset);
+        return LineMessage.of("opened").with("offset", offset);
     }
 
     @Override
-    public Facts write(final String text) throws IOException {
+    public LineMessage write(final String text) throws IOException {
         final String line = String.format("%-" + (LINE_LENGTH - 1) + "s%n", text);
         final long written = offset;
         offset = call(offset, line.getBytes(StandardCharsets.UTF_8));
-        return Facts.of("accepted").with("verdict", "written").with("offset", written);
+        return LineMessage.of("accepted").with("verdict", "written").with("offset", written);
     }
 
     @Override

@@ -27,7 +27,8 @@ final class CommandFile {
         final List<NativeString> candidates = name.latin1().contains("/")
                 ? List.of(name)
                 : Stream.of(searchPath.latin1().split(":", -1))
-                        .map(directory -> new NativeString((directory.isEmpty() ? "." : directory) + "/" + name.latin1()))
+                        .map(directory ->
+                                new NativeString((directory.isEmpty() ? "." : directory) + "/" + name.latin1()))
                         .filter(file -> Files.isRegularFile(file.toPath()))
                         .toList();
         if (candidates.isEmpty() || !Files.exists(candidates.get(0).toPath())) {

@@ -2,7 +2,7 @@ package io.fencegate.app.file;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.FileVersion;
@@ -74,7 +74,7 @@ public final class GetCommand extends StoreCommand {
 
     private FileVersion read(final FencedFileStore store, final String resource, final Matcher wanted)
             throws IOException {
-        return store.read(resource, Shapes.parseNumber("--version", wanted.group(1)), Long.parseLong(wanted.group(2)))
+        return store.read(resource, Formats.parseNumber("--version", wanted.group(1)), Long.parseLong(wanted.group(2)))
                 .orElseThrow(() -> new CommandException(
                         ExitCode.REFUSED,
                         "NO_RECORD: version " + versionName + " of resource=" + resource

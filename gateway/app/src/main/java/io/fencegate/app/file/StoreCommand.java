@@ -1,11 +1,11 @@
 package io.fencegate.app.file;
 
-import io.fencegate.app.calls.NameArgument;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.request.NameArgument;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.StaleFileTokenException;
 import java.io.IOException;

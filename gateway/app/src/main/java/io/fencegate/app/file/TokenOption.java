@@ -1,10 +1,10 @@
 package io.fencegate.app.file;
 
-import io.fencegate.app.calls.CallCommand;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.request.ClientCommand;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.TicketException;
@@ -22,9 +22,9 @@ final class TokenOption {
     /** Returns the token from the option or the environment's ticket, or empty if there is none for the resource. */
     OptionalLong find(final Terminal terminal, final String resource) {
         if (token != null) {
-            return OptionalLong.of(Shapes.parseNumber("--token", token));
+            return OptionalLong.of(Formats.parseNumber("--token", token));
         }
-        final String ticket = terminal.environment().get(CallCommand.TICKET_VARIABLE);
+        final String ticket = terminal.environment().get(ClientCommand.TICKET_VARIABLE);
         if (ticket == null) {
             return OptionalLong.empty();
         }
@@ -33,7 +33,7 @@ final class TokenOption {
             return grant.resource().equals(resource) ? OptionalLong.of(grant.token()) : OptionalLong.empty();
         } catch (final TicketException invalid) {
             throw new CommandException(
-                    ExitCode.USAGE, CallCommand.TICKET_VARIABLE + " is invalid: " + invalid.getMessage());
+                    ExitCode.USAGE, ClientCommand.TICKET_VARIABLE + " is invalid: " + invalid.getMessage());
         }
     }
 }

@@ -4,15 +4,15 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.PartitionDirectories;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.journal.Floor;
 import io.fencegate.journal.FloorMissingException;
 import io.fencegate.journal.JournalConfig;
@@ -89,9 +89,9 @@ public final class ImportCommand implements Callable<Integer> {
         final Path directory = options.directory(terminal);
         final Path journal = MemberConfig.journalOf(GatewayDirectory.member(directory, node));
         final Path from = JournalChoice.only(source);
-        StateDirectory.requireNoBackup(from);
+        DataDirectory.requireNoBackup(from);
         PartitionDirectories.requireOneGateway(directory);
-        final StateDirectory lock = StateDirectory.lock(directory, "import");
+        final DataDirectory lock = DataDirectory.lock(directory, "import");
         try {
             requireNoCluster(directory);
             print(importInto(from, journal, configuration), journal);
@@ -148,7 +148,7 @@ public final class ImportCommand implements Callable<Integer> {
         if (floor == null) {
             return Floor.UNTOLD;
         }
-        return "0".equals(floor) ? Floor.NONE : new Floor(Shapes.parseToken(floor));
+        return "0".equals(floor) ? Floor.NONE : new Floor(Formats.parseToken(floor));
     }
 
     private void print(final JournalReport report, final Path journal) {

@@ -3,9 +3,9 @@ package io.fencegate.app.journal;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.OutputOptions;
-import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.journal.BackupGuard;
@@ -172,7 +172,7 @@ public final class RepairCommand implements Callable<Integer> {
         for (final JournalLoss.OfResource resource : loss.resources()) {
             terminal.print(
                     output.json()
-                            ? Shapes.putToken(
+                            ? Formats.putToken(
                                             new JsonObject()
                                                     .put("resource", resource.resource())
                                                     .put("writes", resource.writes()),
@@ -182,7 +182,7 @@ public final class RepairCommand implements Callable<Integer> {
                                     .toString()
                             : prefix + ": resource=" + NameText.printable(resource.resource()) + " writes="
                                     + resource.writes() + " token="
-                                    + Shapes.token(resource.token()) + " sequence=" + resource.sequence()
+                                    + Formats.token(resource.token()) + " sequence=" + resource.sequence()
                                     + (resource.isEmptied() ? " emptied=true" : ""));
         }
     }

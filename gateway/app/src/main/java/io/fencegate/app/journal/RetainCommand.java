@@ -60,13 +60,13 @@ public final class RetainCommand implements Callable<Integer> {
     private Path directory;
 
     @ArgGroup(multiplicity = "1")
-    private What limit;
+    private Limit limit;
 
     @Option(names = "--dry-run", description = "Print what would be removed, and change nothing.")
     private boolean isDryRun;
 
     /** The options that select what is removed; exactly one is required. */
-    private static final class What {
+    private static final class Limit {
         @Option(
                 names = "--before",
                 paramLabel = "POSITION",

@@ -62,7 +62,7 @@ public final class Admissions {
      * @throws CommandException USAGE if it is missing, empty or accessible to others
      */
     public static CredentialBook read(final Path file) {
-        return parse(file, OwnerFile.read(file));
+        return parse(file, PrivateFile.read(file));
     }
 
     static CredentialBook parse(final Path file, final String text) {

@@ -40,7 +40,7 @@ final class CredentialFile implements Credentials {
         this.file = file;
         this.operator = operator;
         this.terminal = terminal;
-        text = new ReloadedFile(file, OwnerFile::read);
+        text = new ReloadedFile(file, PrivateFile::read);
         table = read();
     }
 

@@ -30,17 +30,17 @@ public final class DriverFiles {
     }
 
     /** Watches a driver that this process has just launched. */
-    static void watchOwn(final Path aeronDirectory, final Assembly components) {
+    static void watchOwn(final Path aeronDirectory, final Components components) {
         watchOwn(aeronDirectory, () -> true, components);
     }
 
     /** Watches a driver that this process may restart. Its files are missing during the restart. */
-    static void watchOwn(final Path aeronDirectory, final BooleanSupplier isRunning, final Assembly components) {
+    static void watchOwn(final Path aeronDirectory, final BooleanSupplier isRunning, final Components components) {
         components.addCheck(new DriverFiles(aeronDirectory, isRunning, DELETED)::check);
     }
 
     /** Watches the driver of another process, which also deletes its files when it stops. Call it after connecting. */
-    public static void watchShared(final Path aeronDirectory, final Assembly components) {
+    public static void watchShared(final Path aeronDirectory, final Components components) {
         final String cause = "the media driver stopped, or its shared memory was deleted";
         components.addCheck(new DriverFiles(aeronDirectory, () -> true, cause)::check);
     }
@@ -50,7 +50,7 @@ public final class DriverFiles {
         for (final Path file : files) {
             // The second check rules out a restart that finished after the first.
             if (Files.notExists(file) && isRunning.getAsBoolean() && Files.notExists(file)) {
-                FailStop.halt(
+                ProcessHalt.halt(
                         ExitCode.LOST,
                         cause + ": file=" + file + "; restart the server. If this followed a logout, run it as a"
                                 + " system user, set RemoveIPC=no in logind.conf, or change memory.directory;",

@@ -11,7 +11,7 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.link.ClockStepGuard;
 import io.fencegate.cluster.driver.ReservedPortBinder;
-import io.fencegate.cluster.driver.SoundReceiveEndpoint;
+import io.fencegate.cluster.driver.ValidatingReceiveEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,16 +42,17 @@ public final class Drivers {
      * @throws CommandException USAGE if another driver is running there, or there is no space
      * @throws ConfigurationException if a core is unavailable, or a spinning thread has none
      */
-    public static MediaDriver launch(final Configuration configuration, final Path directory, final Assembly components) {
+    public static MediaDriver launch(
+            final Configuration configuration, final Path directory, final Components components) {
         final PinnedThreads threads = DriverThreads.of(configuration, Processors.ofMachine());
         final boolean isOurs = System.getProperty(CommonContext.AERON_DIR_PROP_NAME) == null;
         if (isOurs) {
-            components.add(StateDirectory.lock(directory, "driver"));
+            components.add(DataDirectory.lock(directory, "driver"));
         }
         final Path aeronDirectory = directory(configuration, directory);
         SharedMemory.require(List.of(aeronDirectory));
         try {
-            final MediaDriver.Context context = SoundReceiveEndpoint.install(new MediaDriver.Context())
+            final MediaDriver.Context context = ValidatingReceiveEndpoint.install(new MediaDriver.Context())
                     .aeronDirectoryName(aeronDirectory.toString())
                     .dirDeleteOnStart(isOurs)
                     .dirDeleteOnShutdown(true)
@@ -90,7 +91,7 @@ public final class Drivers {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> IoUtil.delete(aeronDirectory.toFile(), true), "remove-driver-folder"));
-        final MediaDriver driver = EmbeddedDriver.launch(SoundReceiveEndpoint.install(context));
+        final MediaDriver driver = EmbeddedDriver.launch(ValidatingReceiveEndpoint.install(context));
         SharedMemory.protect(aeronDirectory);
         return driver;
     }

@@ -42,14 +42,14 @@ public final class GatewayDirectory {
      */
     public static List<Path> findJournals(final Path directory) {
         PartitionDirectories.requireOneGateway(directory);
-        final Path single = StateDirectory.findJournal(directory);
+        final Path single = DataDirectory.findJournal(directory);
         final List<Path> members = memberJournals(directory);
         return members.isEmpty() || isLive(single) ? List.of(single) : members;
     }
 
     /** Throws USAGE if the directory belongs to a replicated gateway, or to a backup. */
     public static void requireSingle(final Path directory) {
-        StateDirectory.requireNoBackup(directory);
+        DataDirectory.requireNoBackup(directory);
         final int count = countOf(directory);
         if (count > 0 || !memberJournals(directory).isEmpty()) {
             throw new CommandException(
@@ -66,18 +66,18 @@ public final class GatewayDirectory {
      * before the sequencer starts.
      */
     public static Floor floorOf(final Path directory, final Floor given) {
-        if (given.isTold() || StateDirectory.hadJournal(directory)) {
+        if (given.isTold() || DataDirectory.hadJournal(directory)) {
             return given;
         }
-        if (Files.notExists(StateDirectory.sequencer(directory))) {
-            StateDirectory.createJournalDirectory(members(directory));
+        if (Files.notExists(DataDirectory.sequencer(directory))) {
+            DataDirectory.createJournalDirectory(members(directory));
         }
         return Files.exists(members(directory)) ? Floor.NONE : given;
     }
 
     /** Records the number of members that {@code up} runs here. */
     public static void mark(final Path directory, final int count) {
-        StateDirectory.mark(directory, markOf(count));
+        DataDirectory.mark(directory, markOf(count));
     }
 
     static void requireCount(final Path directory, final int count) {
@@ -92,7 +92,7 @@ public final class GatewayDirectory {
     }
 
     static void requireMember(final Configuration configuration, final Path directory, final int id) {
-        StateDirectory.requireNoBackup(member(directory, id));
+        DataDirectory.requireNoBackup(member(directory, id));
         if (JournalImport.isUnfinished(MemberConfig.journalOf(member(directory, id)))) {
             throw new CommandException(
                     ExitCode.USAGE,

@@ -75,7 +75,10 @@ public final class GatewayMembers {
      * @throws CommandException USAGE if the settings or the directory are invalid
      */
     public static GatewayMembers all(
-            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly components) {
+            final Configuration configuration,
+            final Path directory,
+            final Terminal terminal,
+            final Components components) {
         final List<MemberAddress> addresses = MemberAddresses.local(configuration, components);
         GatewayDirectory.requireCount(directory, addresses.size());
         final List<Integer> ids = IntStream.range(0, addresses.size()).boxed().toList();
@@ -107,14 +110,15 @@ public final class GatewayMembers {
      * @throws CommandException USAGE if a directory cannot be used; NOT_REACHABLE if all members run here and elect no
      *     leader
      */
-    public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Assembly components) {
-        final SealKey.Source source = keys.<SealKey.Source>map(file -> new ToldKeys(file::live, terminal))
+    public String launch(final Optional<SealKeyFile> keys, final Floor floor, final Components components) {
+        final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
         source.read();
         final Path firstJournal = MemberConfig.journalOf(GatewayDirectory.member(directory, 0));
         if (floor.token() > 0 && (!ids.contains(0) || Files.exists(firstJournal))) {
-            terminal.printNotice("--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
-                    + " to raise the floor of an existing journal, see: fencegate journal import --help");
+            terminal.printNotice(
+                    "--floor is ignored: it applies only when member 0 creates the journal of a new cluster;"
+                            + " to raise the floor of an existing journal, see: fencegate journal import --help");
         }
         final SharedMemory memory = SharedMemory.of(configuration);
         SharedMemory.require(
@@ -135,8 +139,8 @@ public final class GatewayMembers {
             awaitLeader(members, components);
         }
         for (final GatewayMember member : members) {
-            terminal.printNotice("gateway member started: node=" + member.memberId() + " members=" + count() + " leader="
-                    + member.isLeader() + " position=" + member.position());
+            terminal.printNotice("gateway member started: node=" + member.memberId() + " members=" + count()
+                    + " leader=" + member.isLeader() + " position=" + member.position());
         }
         Gateways.reportAccess(configuration, keys.isPresent(), terminal);
         return MemberConfig.clientChannel(addresses);
@@ -147,7 +151,7 @@ public final class GatewayMembers {
             final Path aeronDirectory,
             final GatewayConfig gateway,
             final Floor floor,
-            final Assembly components) {
+            final Components components) {
         final Path own = GatewayDirectory.member(directory, id);
         try {
             final MemberConfig config = MemberConfig.of(id, addresses, own, aeronDirectory)
@@ -169,7 +173,7 @@ public final class GatewayMembers {
         }
     }
 
-    private void awaitReady(final GatewayMember member, final Assembly components) {
+    private void awaitReady(final GatewayMember member, final Components components) {
         final MemberAddress own = addresses.get(member.memberId());
         NodeState reported = NodeState.READY;
         while (!await(() -> member.state() == NodeState.READY, HINT_NS, components)) {
@@ -186,7 +190,7 @@ public final class GatewayMembers {
     }
 
     /** Copying or recovering a journal can take any time, so this times out only if no member makes progress. */
-    private static void awaitLeader(final List<GatewayMember> members, final Assembly components) {
+    private static void awaitLeader(final List<GatewayMember> members, final Components components) {
         final BooleanSupplier isUp = () -> members.stream().anyMatch(GatewayMember::isLeader)
                 && members.stream().allMatch(member -> member.state() == NodeState.READY);
         long positionsBefore = -1;
@@ -204,7 +208,7 @@ public final class GatewayMembers {
         }
     }
 
-    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Assembly components) {
+    private static boolean await(final BooleanSupplier condition, final long timeoutNs, final Components components) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             components.checkDuringStartUp();
@@ -217,7 +221,7 @@ public final class GatewayMembers {
     }
 
     /** Halts the process when a member fails, and logs the member's progress. */
-    private record Listener(Assembly components) implements NodeListener {
+    private record Listener(Components components) implements NodeListener {
         @Override
         public void onStopped(final int member, final Reason reason, final String message, final Throwable cause) {
             // Without its shared memory, a member can fail in a way that looks like a wrong configuration.
@@ -228,7 +232,7 @@ public final class GatewayMembers {
                 case SERVICE_FAILED -> ExitCode.IMPOSSIBLE;
                 case RESTART_REQUIRED, COMPONENT_LOST -> ExitCode.LOST;
             };
-            FailStop.halt(exitCode, message, cause);
+            ProcessHalt.halt(exitCode, message, cause);
         }
 
         @Override

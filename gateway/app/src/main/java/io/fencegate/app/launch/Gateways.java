@@ -5,7 +5,7 @@ import io.aeron.exceptions.RegistrationException;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -75,11 +75,11 @@ public final class Gateways {
             final Optional<SealKeyFile> keys,
             final Floor floor,
             final Terminal terminal,
-            final Assembly components) {
+            final Components components) {
         requireHeap(
                 configuration.get(Settings.GATEWAY_SESSIONS),
                 Runtime.getRuntime().maxMemory());
-        final SealKey.Source source = keys.<SealKey.Source>map(file -> new ToldKeys(file::live, terminal))
+        final SealKey.Source source = keys.<SealKey.Source>map(file -> new LoggingKeySource(file::live, terminal))
                 .orElseGet(SealKey.Source::of);
         final GatewayConfig config = config(configuration, directory, aeronDirectory, source)
                 .withCredentials(Admissions.ofGateway(configuration, terminal));
@@ -136,12 +136,12 @@ public final class Gateways {
      * @throws CommandException USAGE if the journal's directory is unusable or holds something else
      */
     public static Floor floorOf(final Configuration configuration, final Path directory, final Floor given) {
-        if (StateDirectory.hadJournal(directory)) {
+        if (DataDirectory.hadJournal(directory)) {
             return given;
         }
         final Path journal = journalOf(configuration, directory);
-        if (Files.notExists(StateDirectory.sequencer(directory))) {
-            StateDirectory.createJournalDirectory(journal);
+        if (Files.notExists(DataDirectory.sequencer(directory))) {
+            DataDirectory.createJournalDirectory(journal);
         }
         try {
             final boolean mayHaveHadJournal = Files.notExists(journal) || new JournalDirectory(journal).holdsJournal();
@@ -155,7 +155,7 @@ public final class Gateways {
 
     /** Returns {@code journal.directory}, or else the data directory's journal. It may not exist. */
     public static Path journalOf(final Configuration configuration, final Path directory) {
-        return configuration.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> StateDirectory.journal(directory));
+        return configuration.get(Settings.JOURNAL_DIRECTORY).orElseGet(() -> DataDirectory.journal(directory));
     }
 
     private static CommandException unusable(final Path journal, final UncheckedIOException reason) {
@@ -173,11 +173,12 @@ public final class Gateways {
                 + report.generation() + " resources=" + report.resources() + " checkpoint="
                 + report.checkpointPosition() + " records=" + report.records() + " ms="
                 + TimeUnit.NANOSECONDS.toMillis(report.elapsedNs())
-                + (report.floor() == 0 ? "" : " floor=" + Shapes.token(report.floor())));
+                + (report.floor() == 0 ? "" : " floor=" + Formats.token(report.floor())));
         final Cut truncation = report.cut();
         if (truncation != null) {
             terminal.printNotice("truncated the journal's damaged, unsynced tail (typical after a power loss): file="
-                    + truncation.file() + " position=" + truncation.position() + " reason: " + truncation.reason() + " records="
+                    + truncation.file() + " position=" + truncation.position() + " reason: " + truncation.reason()
+                    + " records="
                     + truncation.salvaged() + "; the data remains in that file, and is copied to the journal's aside/"
                     + " if there is space");
         }
@@ -203,8 +204,8 @@ public final class Gateways {
     private static void warnOfCopies(final Path journal, final Terminal terminal) {
         final FileSystemKind kind = FileSystemKind.below(journal);
         if (!kind.hasLastingInodes()) {
-            terminal.printNotice("the gateway cannot detect a restored journal on this file system: dir=" + journal + " type="
-                    + kind + "; after a restore, start it once with --floor");
+            terminal.printNotice("the gateway cannot detect a restored journal on this file system: dir=" + journal
+                    + " type=" + kind + "; after a restore, start it once with --floor");
         }
     }
 
@@ -234,9 +235,10 @@ public final class Gateways {
         try {
             WarmUp.run(aeronDirectory, writes, JournalConfig.FREE_FLOOR_BYTES_DEFAULT);
         } catch (final UncheckedIOException | JournalForeignException unusable) {
-            terminal.printNotice("warm-up failed, so the first writes will be slower: reason=" + Failures.describe(unusable)
-                    + "; warm-up needs space on a local disk for temporary files: dir="
-                    + System.getProperty("java.io.tmpdir"));
+            terminal.printNotice(
+                    "warm-up failed, so the first writes will be slower: reason=" + Failures.describe(unusable)
+                            + "; warm-up needs space on a local disk for temporary files: dir="
+                            + System.getProperty("java.io.tmpdir"));
         }
     }
 
@@ -280,7 +282,7 @@ public final class Gateways {
     /** An Aeron exception in an agent means that the driver is lost. Any other is an internal error. */
     private static void onFailure(final String agent, final String aeronDirectory, final Throwable cause) {
         if (cause instanceof AeronException) {
-            FailStop.halt(
+            ProcessHalt.halt(
                     ExitCode.LOST,
                     "the media driver stopped, or the gateway was paused past the driver's timeout:" + " agent=" + agent
                             + " aeronDirectory=" + aeronDirectory
@@ -288,6 +290,6 @@ public final class Gateways {
                             + " recovers from its journal;",
                     cause);
         }
-        FailStop.halt(ExitCode.IMPOSSIBLE, "agent=" + agent, cause);
+        ProcessHalt.halt(ExitCode.IMPOSSIBLE, "agent=" + agent, cause);
     }
 }

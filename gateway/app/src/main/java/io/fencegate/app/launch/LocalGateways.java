@@ -40,7 +40,7 @@ public final class LocalGateways {
     private final List<Planned> planned = new ArrayList<>();
     private final Path directory;
     private final Terminal terminal;
-    private final Assembly components;
+    private final Components components;
 
     /** A validated gateway that is not launched yet; {@code members} is null for a single gateway. */
     private record Planned(Configuration configuration, Path directory, GatewayMembers members, Floor floor) {}
@@ -57,7 +57,7 @@ public final class LocalGateways {
             final Path directory,
             final Floor floor,
             final Terminal terminal,
-            final Assembly components) {
+            final Components components) {
         this.components = components;
         this.directory = directory;
         this.terminal = terminal;
@@ -69,7 +69,7 @@ public final class LocalGateways {
         }
         requireNoSettingOfOne(configuration);
         final boolean isNew =
-                !StateDirectory.hadJournal(directory) && Files.notExists(StateDirectory.sequencer(directory));
+                !DataDirectory.hadJournal(directory) && Files.notExists(DataDirectory.sequencer(directory));
         PartitionDirectories.mark(directory, count);
         for (int index = 0; index < count; index++) {
             final Path own = PartitionDirectories.of(directory, index);
@@ -99,9 +99,9 @@ public final class LocalGateways {
                 channels.add(gateway.members().launch(keys, gateway.floor(), components));
                 GatewayDirectory.mark(gateway.directory(), gateway.members().count());
             }
-            StateDirectory.markJournal(gateway.directory());
+            DataDirectory.markJournal(gateway.directory());
         }
-        StateDirectory.markJournal(directory);
+        DataDirectory.markJournal(directory);
         return channels.toString();
     }
 
@@ -113,7 +113,8 @@ public final class LocalGateways {
                 ? sharedDriver
                 : Drivers.launch(configuration, gateway.directory(), components).aeronDirectoryName();
         Gateways.report(
-                Gateways.launch(configuration, gateway.directory(), driver, keys, gateway.floor(), terminal, components),
+                Gateways.launch(
+                        configuration, gateway.directory(), driver, keys, gateway.floor(), terminal, components),
                 configuration,
                 keys.isPresent(),
                 terminal);

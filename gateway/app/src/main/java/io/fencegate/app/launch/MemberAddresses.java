@@ -2,8 +2,8 @@ package io.fencegate.app.launch;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.ClusterSize;
 import io.fencegate.app.config.Configuration;
-import io.fencegate.app.config.Majority;
 import io.fencegate.app.config.Settings;
 import io.fencegate.cluster.config.MemberAddress;
 import io.fencegate.cluster.config.PortFinder;
@@ -34,7 +34,7 @@ public final class MemberAddresses {
     }
 
     /** Returns the addresses for running all members in this process: as configured, or else on reserved ports. */
-    static List<MemberAddress> local(final Configuration configuration, final Assembly components) {
+    static List<MemberAddress> local(final Configuration configuration, final Components components) {
         final List<MemberAddress> members = configured(configuration);
         for (int id = 0; id < members.size(); id++) {
             requirePorts(
@@ -45,10 +45,13 @@ public final class MemberAddresses {
         if (!members.isEmpty()) {
             return members;
         }
-        final int count =
-                configuration.get(Settings.GATEWAY_NODES).orElse(Majority.THREE).count();
+        final int count = configuration
+                .get(Settings.GATEWAY_NODES)
+                .orElse(ClusterSize.THREE)
+                .count();
         while (members.size() < count) {
-            final PortReservation ports = components.add(PortReservation.udpAndLastTcp("localhost", MemberConfig.PORTS));
+            final PortReservation ports =
+                    components.add(PortReservation.udpAndLastTcp("localhost", MemberConfig.PORTS));
             members.add(MemberConfig.address("localhost", ports.first()));
         }
         return members;
@@ -84,8 +87,8 @@ public final class MemberAddresses {
             } catch (final IllegalArgumentException invalid) {
                 throw new CommandException(
                         ExitCode.USAGE,
-                        "gateway.members is invalid: " + invalid.getMessage() + "; each member uses " + MemberConfig.PORTS
-                                + " consecutive ports");
+                        "gateway.members is invalid: " + invalid.getMessage() + "; each member uses "
+                                + MemberConfig.PORTS + " consecutive ports");
             }
         }
         return members;

@@ -8,7 +8,7 @@ import io.fencegate.cluster.config.ClusterThread;
 import io.fencegate.cluster.config.ClusterTimings;
 import io.fencegate.cluster.config.IdlePolicy;
 import io.fencegate.cluster.config.MaintenanceConfig;
-import io.fencegate.cluster.config.Threading;
+import io.fencegate.cluster.config.ThreadingConfig;
 import io.fencegate.replica.MemberConfig;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /** The thread, timeout and log settings of a replicated gateway's members. */
 final class MemberSettings {
-    private final Threading threading;
+    private final ThreadingConfig threading;
     private final MaintenanceConfig maintenance;
     private final ClusterTimings timings;
 
@@ -44,7 +44,7 @@ final class MemberSettings {
                 Arrays.stream(ClusterThread.values()).map(ClusterThread::label).toList();
         final PinnedThreads threads =
                 PinnedThreads.of(configuration, Settings.GATEWAY_CORES, labels, spinning, Processors.ofMachine());
-        threading = new Threading(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
+        threading = new ThreadingConfig(idle, thread -> threads.named(thread.label()), UnaryOperator.identity());
         timings = ClusterTimings.deployed(configuration.get(Settings.CLUSTER_LEADER_TIMEOUT));
         maintenance = MemberConfig.MAINTENANCE
                 .withSnapshotLength(configuration.get(Settings.GATEWAY_SNAPSHOT_LENGTH))

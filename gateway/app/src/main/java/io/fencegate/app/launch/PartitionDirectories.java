@@ -44,7 +44,7 @@ public final class PartitionDirectories {
     }
 
     static void requireCount(final Configuration configuration, final Path directory, final int count) {
-        final boolean hasOneGateway = StateDirectory.hadJournal(directory)
+        final boolean hasOneGateway = DataDirectory.hadJournal(directory)
                 || Files.exists(Gateways.journalOf(configuration, directory))
                 || Files.exists(GatewayDirectory.member(directory, 0));
         final int before = Math.max(countOf(directory), hasOneGateway ? 1 : 0);
@@ -58,7 +58,7 @@ public final class PartitionDirectories {
     }
 
     static void mark(final Path directory, final int count) {
-        StateDirectory.mark(directory, markOf(count));
+        DataDirectory.mark(directory, markOf(count));
     }
 
     private static String markOf(final int count) {

@@ -57,8 +57,8 @@ final class PinnedThreads {
         }
         for (final int core : cores) {
             if (!processors.isPinnable().test(core)) {
-                throw new ConfigurationException("the core is not available to this process: core=" + core + " " + settingText
-                        + "; choose other cores, or disable pinning with " + setting.name() + "=");
+                throw new ConfigurationException("the core is not available to this process: core=" + core + " "
+                        + settingText + "; choose other cores, or disable pinning with " + setting.name() + "=");
             }
         }
         final PinnedThreads threads = new PinnedThreads(settingText, names, cores, spinning);
@@ -86,9 +86,9 @@ final class PinnedThreads {
                 final boolean isSame = some == others && i == j;
                 final boolean spins = some.spinning.containsKey(one) || others.spinning.containsKey(other);
                 if (!isSame && spins && some.cores.get(i).equals(others.cores.get(j))) {
-                    throw new ConfigurationException(
-                            "a spinning thread cannot share its core: core=" + some.cores.get(i) + " threads=" + one
-                                    + "," + other + " " + some.settingText + (some == others ? "" : " " + others.settingText));
+                    throw new ConfigurationException("a spinning thread cannot share its core: core="
+                            + some.cores.get(i) + " threads=" + one + "," + other + " " + some.settingText
+                            + (some == others ? "" : " " + others.settingText));
                 }
             }
         }

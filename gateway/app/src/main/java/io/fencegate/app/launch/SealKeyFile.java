@@ -52,7 +52,7 @@ public final class SealKeyFile {
     public static SealKey create(final Path file) {
         final String digits = randomDigits();
         try {
-            WholeFile.create(file, digits + "\n");
+            AtomicFile.create(file, digits + "\n");
             return SealKey.parse(digits);
         } catch (final FileAlreadyExistsException exists) {
             throw new CommandException(
@@ -142,7 +142,7 @@ public final class SealKeyFile {
 
     private static String read(final Path path) {
         try {
-            return SecretFile.read(path, "key", OwnerFile.LENGTH_MAX);
+            return SecretFile.read(path, "key", PrivateFile.LENGTH_MAX);
         } catch (final IllegalArgumentException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());
         } catch (final NoSuchFileException missing) {
@@ -193,7 +193,7 @@ public final class SealKeyFile {
 
     private void replace(final List<String> lines) {
         try {
-            WholeFile.replace(path, String.join("\n", lines) + "\n");
+            AtomicFile.replace(path, String.join("\n", lines) + "\n");
         } catch (final IOException unwritable) {
             throw new CommandException(
                     ExitCode.USAGE, "cannot write the key: file=" + path + " reason=" + reason(unwritable));

@@ -70,7 +70,7 @@ public final class Sequencers {
             final Path directory,
             final SealKey.Source keys,
             final Admission admission,
-            final Assembly components) {
+            final Components components) {
         final List<MemberEndpoints> members = localMembers(configuration, components);
         final int nodes = members.size();
         if (nodes > 1 && configuration.get(Settings.SEQUENCER_IDLE) == IdleMode.SPIN) {
@@ -96,7 +96,7 @@ public final class Sequencers {
                                     .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                                     .withThreads(thread -> threads.named(thread.label())))
                             .toList();
-            final SequencerCluster cluster = components.add(SequencerCluster.launch(configs, new Nodes()));
+            final SequencerCluster cluster = components.add(SequencerCluster.launch(configs, new Listener()));
             nodeDirectories.forEach(SharedMemory::protect);
             nodeDirectories.forEach(nodeDirectory -> DriverFiles.watchOwn(nodeDirectory, components));
             awaitLeader(cluster, components);
@@ -128,7 +128,7 @@ public final class Sequencers {
             final Path directory,
             final SealKey.Source keys,
             final Admission admission,
-            final Assembly components) {
+            final Components components) {
         final List<MemberEndpoints> members = members(configuration);
         final PinnedThreads threads = threads(configuration);
         requirePorts(members, node, "");
@@ -142,7 +142,7 @@ public final class Sequencers {
                             .withUpkeep(maintenance(configuration))
                             .withIdleMode(configuration.get(Settings.SEQUENCER_IDLE))
                             .withThreads(thread -> threads.named(thread.label())),
-                    new Nodes()));
+                    new Listener()));
             SharedMemory.protect(aeronDirectory);
             DriverFiles.watchOwn(aeronDirectory, components);
             awaitReady(launched, members.get(node), components);
@@ -166,13 +166,13 @@ public final class Sequencers {
                     .map(Sequencers::member)
                     .toList();
         } catch (final IllegalArgumentException invalid) {
-            throw new ConfigurationException("sequencer.members is invalid: " + invalid.getMessage() + "; each node uses "
-                    + MemberEndpoints.PORTS + " consecutive ports");
+            throw new ConfigurationException("sequencer.members is invalid: " + invalid.getMessage()
+                    + "; each node uses " + MemberEndpoints.PORTS + " consecutive ports");
         }
     }
 
     /** Returns the addresses of this process's nodes: as configured, or else on reserved loopback ports. */
-    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Assembly components) {
+    private static List<MemberEndpoints> localMembers(final Configuration configuration, final Components components) {
         final List<MemberEndpoints> members = members(configuration);
         for (int node = 0; node < members.size(); node++) {
             requirePorts(
@@ -184,17 +184,20 @@ public final class Sequencers {
             return members;
         }
         final int nodes = configuration.get(Settings.SEQUENCER_NODES).count();
-        final int first = components.add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
+        final int first = components
+                .add(PortReservation.udp("localhost", nodes * MemberEndpoints.PORTS))
                 .first();
         return IntStream.range(0, nodes)
                 .mapToObj(node -> MemberEndpoints.of("localhost", first + node * MemberEndpoints.PORTS))
                 .toList();
     }
 
-    private static void awaitLeader(final SequencerCluster cluster, final Assembly components) {
+    private static void awaitLeader(final SequencerCluster cluster, final Components components) {
         final List<SequencerNode> nodes = cluster.nodes();
         if (!await(
-                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)), LEADER_TIMEOUT_MS, components)) {
+                () -> nodes.stream().anyMatch(node -> node.isLeader() && isReady(node)),
+                LEADER_TIMEOUT_MS,
+                components)) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,
                     "the sequencer did not elect a leader in time: nodes=" + nodes.size() + " waitedMs="
@@ -202,12 +205,12 @@ public final class Sequencers {
         }
     }
 
-    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Assembly components) {
+    private static void awaitReady(final SequencerNode node, final MemberEndpoints own, final Components components) {
         Readiness reported = Readiness.READY;
         while (!await(() -> isReady(node), FIREWALL_HINT_MS, components)) {
             if (node.readiness() != reported) {
                 reported = node.readiness();
-                new Nodes()
+                new Listener()
                         .onProgress(
                                 node.memberId(),
                                 "member " + node.memberId() + " is still " + reported
@@ -221,7 +224,7 @@ public final class Sequencers {
         return node.readiness() == Readiness.READY;
     }
 
-    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Assembly components) {
+    private static boolean await(final BooleanSupplier condition, final long timeoutMs, final Components components) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (!condition.getAsBoolean()) {
             components.checkDuringStartUp();
@@ -325,7 +328,7 @@ public final class Sequencers {
     }
 
     /** Halts the process when a node stops, and logs the nodes' progress. */
-    private static final class Nodes implements StopListener {
+    private static final class Listener implements StopListener {
         @Override
         public void onStopped(final int member, final StopReason reason, final String message, final Throwable cause) {
             final ExitCode exitCode = switch (reason) {
@@ -334,7 +337,7 @@ public final class Sequencers {
                     cause instanceof DamagedFileException ? ExitCode.VIOLATION : ExitCode.IMPOSSIBLE;
                 case CLUSTER_LOST -> ExitCode.LOST;
             };
-            FailStop.halt(exitCode, message, cause);
+            ProcessHalt.halt(exitCode, message, cause);
         }
 
         @Override

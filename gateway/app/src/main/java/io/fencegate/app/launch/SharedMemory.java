@@ -93,13 +93,13 @@ public final class SharedMemory {
      * @param directory the data directory
      */
     public Path gatewayMember(final Path directory, final int id) {
-        return (isSmall(parent) ? overflow(StateDirectory.sequencer(directory)) : parent)
+        return (isSmall(parent) ? overflow(DataDirectory.sequencer(directory)) : parent)
                 .resolve("fencegate-gateway" + id + "-" + crc(directory));
     }
 
     /** Returns where a driver puts log buffers once it has mapped half of the shared memory, if that is small. */
     Optional<DriverLogs.Overflow> driverOverflow(final Path directory) {
-        final Path logs = overflow(StateDirectory.sequencer(directory)).resolve("driver");
+        final Path logs = overflow(DataDirectory.sequencer(directory)).resolve("driver");
         return isSmall(parent)
                 ? Optional.of(new DriverLogs.Overflow(logs, parent.toFile().getTotalSpace() / 2))
                 : Optional.empty();

@@ -23,21 +23,23 @@ public final class StoppedSequencer {
                 !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
                         && !configuration
                                 .origin(Settings.CLIENT_SEQUENCER_ENDPOINTS)
-                                .contains(
-                                        StateDirectory.endpointsFile(directory).toString());
-        return !isNamed && StateDirectory.hadJournal(directory) && nodes(directory) % 2 == 1;
+                                .contains(DataDirectory.endpointsFile(directory).toString());
+        return !isNamed && DataDirectory.hadJournal(directory) && nodes(directory) % 2 == 1;
     }
 
     /** Starts the data directory's sequencer, and returns a configuration with which a client reaches it. */
     public static Configuration launch(
-            final Configuration configuration, final Path directory, final Terminal terminal, final Assembly components) {
-        components.add(StateDirectory.lock(directory, "up"));
+            final Configuration configuration,
+            final Path directory,
+            final Terminal terminal,
+            final Components components) {
+        components.add(DataDirectory.lock(directory, "up"));
         final SealKeyFile keys = SealKeyFile.configured(configuration)
-                .orElseGet(() -> new SealKeyFile(StateDirectory.sealKey(directory)));
+                .orElseGet(() -> new SealKeyFile(DataDirectory.sealKey(directory)));
         final String endpoints = Sequencers.launch(
                 configuration.with(
                         Map.of(Settings.SEQUENCER_NODES, Long.toString(nodes(directory))), "the data directory"),
-                StateDirectory.sequencer(directory),
+                DataDirectory.sequencer(directory),
                 keys::all,
                 Admissions.ofSequencer(configuration, terminal),
                 components);
@@ -49,7 +51,7 @@ public final class StoppedSequencer {
     private static long nodes(final Path directory) {
         return IntStream.range(0, NODES_MAX)
                 .filter(node ->
-                        Files.isDirectory(StateDirectory.sequencer(directory).resolve("node" + node)))
+                        Files.isDirectory(DataDirectory.sequencer(directory).resolve("node" + node)))
                 .count();
     }
 }

@@ -1,8 +1,8 @@
 package io.fencegate.app.lock;
 
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.OutputClosedException;
-import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.Lease;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
         })
 public final class AcquireCommand extends LeasingCommand {
     public AcquireCommand(final Terminal terminal) {
-        super(terminal, Side.SEQUENCER);
+        super(terminal, Target.SEQUENCER);
     }
 
     @Override
@@ -37,9 +37,9 @@ public final class AcquireCommand extends LeasingCommand {
     }
 
     @Override
-    int onGranted(final FencegateClient client, final Lease lease, final PassedSignals signals) {
+    int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
         try {
-            print(Shapes.lease("GRANTED", lease), lease.ticket());
+            print(Formats.lease("GRANTED", lease), lease.ticket());
         } catch (final OutputClosedException closed) {
             // Nobody received the ticket, so the lease would block the resource for its whole TTL.
             release(client, lease);

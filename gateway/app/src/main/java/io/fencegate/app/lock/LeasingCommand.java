@@ -1,8 +1,8 @@
 package io.fencegate.app.lock;
 
-import io.fencegate.app.calls.CallCommand;
-import io.fencegate.app.calls.Durations;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.request.ClientCommand;
+import io.fencegate.app.request.Durations;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.LeaseLostException;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
  *
  * <p>Runs on the main thread.
  */
-abstract class LeasingCommand extends CallCommand {
+abstract class LeasingCommand extends ClientCommand {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final String TTL_DEFAULT = "30s";
@@ -47,7 +47,7 @@ abstract class LeasingCommand extends CallCommand {
     private Duration timeToLive;
     private Duration waitTime;
 
-    LeasingCommand(final Terminal terminal, final Side target) {
+    LeasingCommand(final Terminal terminal, final Target target) {
         super(terminal, target);
     }
 
@@ -61,7 +61,7 @@ abstract class LeasingCommand extends CallCommand {
 
     @Override
     protected final int execute(final FencegateClient client) {
-        final PassedSignals signals = PassedSignals.install();
+        final SignalForwarder signals = SignalForwarder.install();
         final Lease lease;
         try {
             lease = acquire(client, signals);
@@ -92,17 +92,19 @@ abstract class LeasingCommand extends CallCommand {
     }
 
     final void reportUnreleased(final RuntimeException reason) {
-        terminal().printNotice("could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
+        terminal()
+                .printNotice(
+                        "could not release the lease, so it is left to expire: ttl=" + ttl + " " + reason.getMessage());
     }
 
     /** Runs the rest of the command with the granted lease, and returns the exit code. */
-    abstract int onGranted(FencegateClient client, Lease lease, PassedSignals signals);
+    abstract int onGranted(FencegateClient client, Lease lease, SignalForwarder signals);
 
     /** Returns the end of the message "interrupted by a signal before …". */
     abstract String nextStep();
 
     /** Acquires the lease, and shows the queue position while waiting. */
-    private Lease acquire(final FencegateClient client, final PassedSignals signals) {
+    private Lease acquire(final FencegateClient client, final SignalForwarder signals) {
         final long startNs = System.nanoTime();
         final PendingLease pending = client.offerAcquire(name, timeToLive, waitTime);
         int position = 0;
@@ -113,7 +115,9 @@ abstract class LeasingCommand extends CallCommand {
             }
             if (pending.place() != position) {
                 position = pending.place();
-                progress().update("waiting for the lease on resource=" + name + ", position " + position + " in the queue");
+                progress()
+                        .update("waiting for the lease on resource=" + name + ", position " + position
+                                + " in the queue");
             }
             if (signals.hasSignal() && !isCancelled) {
                 pending.cancel();
@@ -127,7 +131,7 @@ abstract class LeasingCommand extends CallCommand {
         return lease;
     }
 
-    final int endedBySignal(final PassedSignals signals) {
+    final int endedBySignal(final SignalForwarder signals) {
         terminal().printNotice("interrupted by a signal before " + nextStep());
         return signals.exitCode();
     }

@@ -1,13 +1,13 @@
 package io.fencegate.app.lock;
 
-import io.fencegate.app.calls.Durations;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.NativeDirectory;
-import io.fencegate.app.cli.Shapes;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.exec.UserCommand;
+import io.fencegate.app.request.Durations;
 import io.fencegate.client.FencePin;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
@@ -90,7 +90,7 @@ public final class LockCommand extends LeasingCommand {
     private FencePin pin;
 
     public LockCommand(final Terminal terminal) {
-        super(terminal, Side.BOTH);
+        super(terminal, Target.BOTH);
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class LockCommand extends LeasingCommand {
     }
 
     @Override
-    int onGranted(final FencegateClient client, final Lease lease, final PassedSignals signals) {
+    int onGranted(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
         try (ProcessTree tree = new ProcessTree()) {
             final KeptLease kept = keepOpened(client, lease, signals);
             progress().close();
@@ -129,7 +129,7 @@ public final class LockCommand extends LeasingCommand {
      * Starts renewing the lease, and opens the resource at the configured gateway. If a grant from an earlier
      * incarnation of the sequencer fences it, the lease is healed before CMD gets the ticket.
      */
-    private KeptLease keepOpened(final FencegateClient client, final Lease lease, final PassedSignals signals) {
+    private KeptLease keepOpened(final FencegateClient client, final Lease lease, final SignalForwarder signals) {
         KeptLease kept = new KeptLease(client, lease, terminal());
         if (!hasGateway()) {
             return kept;
@@ -148,14 +148,14 @@ public final class LockCommand extends LeasingCommand {
         }
         if (unopened != null) {
             terminal()
-                    .printNotice("could not open the resource at the gateway before starting CMD: " + unopened.getMessage()
-                            + " CMD starts anyway; its first write raises the fence.");
+                    .printNotice("could not open the resource at the gateway before starting CMD: "
+                            + unopened.getMessage() + " CMD starts anyway; its first write raises the fence.");
         }
         return kept;
     }
 
     private FencegateException tryOpen(
-            final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
+            final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
         final long startNs = System.nanoTime();
         final long waitNs = Math.min(timeoutNs(), GATEWAY_TIMEOUT_NS);
         final FencedWriter writer = client.openAsync(kept.keeper().lease().grant());
@@ -179,17 +179,18 @@ public final class LockCommand extends LeasingCommand {
         try {
             final Lease healed = client.healer().heal(lease.grant(), fenced);
             terminal()
-                    .printNotice(refusalCause(fenced) + "; the lease was released and acquired again: resource=" + name()
-                            + " token=" + Shapes.token(healed.token()));
+                    .printNotice(refusalCause(fenced) + "; the lease was released and acquired again: resource="
+                            + name() + " token=" + Formats.token(healed.token()));
             return healed;
         } catch (final LeaseLostException lost) {
             throw lost;
         } catch (final LeaseRefusedException unproven) {
             terminal()
-                    .printNotice(refusalCause(fenced) + ", and the lease could not be acquired again: " + fenced.details()
-                            + "; reason: " + unproven.details()
-                            + "; writes will be refused: have an operator run fencegate raise-floor "
-                            + fenced.fenceToken() + ", then run this command again");
+                    .printNotice(
+                            refusalCause(fenced) + ", and the lease could not be acquired again: " + fenced.details()
+                                    + "; reason: " + unproven.details()
+                                    + "; writes will be refused: have an operator run fencegate raise-floor "
+                                    + fenced.fenceToken() + ", then run this command again");
             return lease;
         }
     }
@@ -204,7 +205,7 @@ public final class LockCommand extends LeasingCommand {
      * Waits for the keeper's first renewal, so that CMD starts under a lease that was confirmed within its TTL. A lease
      * that was granted too slowly to count as confirmed can still be confirmed by that renewal.
      */
-    private void awaitConfirmation(final FencegateClient client, final KeptLease kept, final PassedSignals signals) {
+    private void awaitConfirmation(final FencegateClient client, final KeptLease kept, final SignalForwarder signals) {
         final long startNs = System.nanoTime();
         final long waitNs = Math.min(timeoutNs(), timeToLive().toNanos());
         while (!kept.isFresh() && !kept.isLost() && !signals.hasSignal() && System.nanoTime() - startNs < waitNs) {
@@ -230,13 +231,14 @@ public final class LockCommand extends LeasingCommand {
     }
 
     private int run(
-            final FencegateClient client, final KeptLease kept, final PassedSignals signals, final ProcessTree tree) {
+            final FencegateClient client, final KeptLease kept, final SignalForwarder signals, final ProcessTree tree) {
         final Lease lease = kept.keeper().lease();
         final UserCommand leased =
                 program.with(TICKET_VARIABLE, lease.ticket()).with("FENCEGATE_TOKEN", Long.toString(lease.token()));
-        final GuardedProcess process;
+        final SupervisedProcess process;
         try {
-            process = signals.start(() -> GuardedProcess.start(tree, leased, graceTime.toNanos(), kept.deadlineNs()));
+            process =
+                    signals.start(() -> SupervisedProcess.start(tree, leased, graceTime.toNanos(), kept.deadlineNs()));
         } catch (final CommandException unstarted) {
             release(client, kept);
             throw unstarted;
@@ -246,14 +248,14 @@ public final class LockCommand extends LeasingCommand {
             return endedBySignal(signals);
         }
         boolean hasEnded = false;
-        final ProcessTree.Ending outcome;
+        final ProcessTree.Outcome outcome;
         try {
             hasEnded = renewUntilExit(client, kept, process);
         } finally {
             outcome = process.stop();
             report(hasEnded ? "the rest of CMD's process tree" : "CMD", outcome);
         }
-        if (hasEnded && outcome != ProcessTree.Ending.SURVIVED) {
+        if (hasEnded && outcome != ProcessTree.Outcome.SURVIVED) {
             release(client, kept);
         } else {
             kept.keeper().close();
@@ -268,7 +270,8 @@ public final class LockCommand extends LeasingCommand {
     }
 
     /** Returns whether CMD ended while the lease was confirmed. */
-    private boolean renewUntilExit(final FencegateClient client, final KeptLease kept, final GuardedProcess process) {
+    private boolean renewUntilExit(
+            final FencegateClient client, final KeptLease kept, final SupervisedProcess process) {
         while (!kept.isLost() && !kept.isUnconfirmed()) {
             while (client.poll() > 0) {
                 Thread.onSpinWait();
@@ -284,15 +287,16 @@ public final class LockCommand extends LeasingCommand {
         return false;
     }
 
-    private void report(final String what, final ProcessTree.Ending outcome) {
-        if (outcome == ProcessTree.Ending.SURVIVED) {
+    private void report(final String what, final ProcessTree.Outcome outcome) {
+        if (outcome == ProcessTree.Outcome.SURVIVED) {
             terminal()
-                    .printNotice(what + " survived SIGKILL, so the lease is not released; look for processes of another user"
-                            + " and for processes that hang in I/O");
-        } else if (outcome != ProcessTree.Ending.EMPTY) {
+                    .printNotice(
+                            what + " survived SIGKILL, so the lease is not released; look for processes of another user"
+                                    + " and for processes that hang in I/O");
+        } else if (outcome != ProcessTree.Outcome.EMPTY) {
             terminal()
                     .printNotice(what + " was terminated with SIGTERM"
-                            + (outcome == ProcessTree.Ending.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
+                            + (outcome == ProcessTree.Outcome.KILLED ? " and, after " + grace + ", SIGKILL" : ""));
         }
     }
 
@@ -319,17 +323,17 @@ public final class LockCommand extends LeasingCommand {
     private CommandException lost(final LeaseLoss loss, final String when) {
         final String now = loss.currentToken() == 0
                 ? "nobody holds it now"
-                : "token " + Shapes.token(loss.currentToken()) + " of clientId=" + Shapes.clientId(loss.currentHolder())
-                        + " holds it now";
+                : "token " + Formats.token(loss.currentToken()) + " of clientId="
+                        + Formats.clientId(loss.currentHolder()) + " holds it now";
         final JsonObject details = new JsonObject().put("verdict", "LEASE_LOST").put("resource", name());
-        Shapes.putToken(details, loss.token()).put("end", loss.end().name());
+        Formats.putToken(details, loss.token()).put("end", loss.end().name());
         if (loss.currentToken() != 0) {
             details.putExact("currentToken", loss.currentToken())
-                    .put("currentClientId", Shapes.clientId(loss.currentHolder()));
+                    .put("currentClientId", Formats.clientId(loss.currentHolder()));
         }
         return new CommandException(
                 ExitCode.REFUSED,
-                "LEASE_LOST: the lease ended " + when + ": resource=" + name() + " token=" + Shapes.token(loss.token())
+                "LEASE_LOST: the lease ended " + when + ": resource=" + name() + " token=" + Formats.token(loss.token())
                         + " end=" + loss.end() + "; " + now,
                 details);
     }

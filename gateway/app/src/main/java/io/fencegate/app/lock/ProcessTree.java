@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class ProcessTree implements AutoCloseable {
     /** The result of terminating a tree. */
-    enum Ending {
+    enum Outcome {
         /** Nothing was running. */
         EMPTY,
         /** SIGTERM was enough. */
@@ -66,16 +66,16 @@ final class ProcessTree implements AutoCloseable {
     }
 
     /** Sends SIGTERM to every process, and SIGKILL to those that are left when the grace period is over. */
-    Ending terminate(final BooleanSupplier isGraceOver) {
+    Outcome terminate(final BooleanSupplier isGraceOver) {
         if (!scan()) {
-            return Ending.EMPTY;
+            return Outcome.EMPTY;
         }
         final Set<ProcessHandle> terminated = new HashSet<>();
         do {
             members.stream().filter(terminated::add).forEach(ProcessHandle::destroy);
             LockSupport.parkNanos(POLL_NS);
             if (!scan()) {
-                return Ending.TERMINATED;
+                return Outcome.TERMINATED;
             }
         } while (!isGraceOver.getAsBoolean());
         final long killedNs = System.nanoTime();
@@ -83,10 +83,10 @@ final class ProcessTree implements AutoCloseable {
             members.forEach(ProcessHandle::destroyForcibly);
             LockSupport.parkNanos(POLL_NS);
             if (!scan()) {
-                return Ending.KILLED;
+                return Outcome.KILLED;
             }
         } while (System.nanoTime() - killedNs < KILL_TIMEOUT_NS);
-        return Ending.SURVIVED;
+        return Outcome.SURVIVED;
     }
 
     @Override

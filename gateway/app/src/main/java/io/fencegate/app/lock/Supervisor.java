@@ -82,14 +82,14 @@ final class Supervisor {
     }
 
     private int run(final UserCommand command) throws IOException, InterruptedException {
-        PassedSignals.NUMBERS.forEach((name, number) -> Signals.handle(name, () -> {
+        SignalForwarder.NUMBERS.forEach((name, number) -> Signals.handle(name, () -> {
             if (!isStarted) {
                 state.addSignal(number);
             }
         }));
         final long signals = state.get(Slot.SIGNALS);
         if (signals != 0) {
-            return PassedSignals.SIGNAL_BASE + Long.numberOfTrailingZeros(signals);
+            return SignalForwarder.SIGNAL_BASE + Long.numberOfTrailingZeros(signals);
         }
         if (mustStop()) {
             return ExitCode.REFUSED.code();
@@ -103,10 +103,12 @@ final class Supervisor {
             tree.reapOrphans();
         }
         final long stoppedNs = System.nanoTime();
-        final ProcessTree.Ending outcome =
+        final ProcessTree.Outcome outcome =
                 tree.terminate(() -> System.nanoTime() - stoppedNs >= graceNs || isOrphaned() && isExpired());
         state.set(Slot.OUTCOME, outcome.ordinal() + 1);
-        return outcome == ProcessTree.Ending.SURVIVED && process.isAlive() ? ExitCode.REFUSED.code() : process.waitFor();
+        return outcome == ProcessTree.Outcome.SURVIVED && process.isAlive()
+                ? ExitCode.REFUSED.code()
+                : process.waitFor();
     }
 
     private boolean mustStop() {

@@ -11,7 +11,7 @@ public final class GatewayLeader {
 
     /** Returns the ID of the member in the data directory that serves clients, if one does. */
     public static OptionalInt find(final Configuration configuration, final Path directory) {
-        return RunningRoles.of(configuration, directory).read().stream()
+        return RunningServers.of(configuration, directory).read().stream()
                 .filter(stat -> stat.role().equals("gateway") && stat.name().startsWith("node"))
                 .filter(stat -> stat.text("state").equals(LineState.SERVING.name()))
                 .mapToInt(stat -> Integer.parseInt(stat.name().substring("node".length())))

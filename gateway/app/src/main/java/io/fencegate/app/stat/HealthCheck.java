@@ -16,12 +16,13 @@ import java.util.function.Supplier;
 final class HealthCheck {
     static final List<String> ROLES = List.of("gateway", "driver", "sequencer");
 
-    private final Map<String, RoleHealth> expected = new TreeMap<>();
-    private final Supplier<List<RoleStat>> running;
-    private final Supplier<List<RoleHealth>> stored;
+    private final Map<String, ServerHealth> expected = new TreeMap<>();
+    private final Supplier<List<ServerStats>> running;
+    private final Supplier<List<ServerHealth>> stored;
     private final String role;
 
-    HealthCheck(final Supplier<List<RoleStat>> running, final Supplier<List<RoleHealth>> stored, final String role) {
+    HealthCheck(
+            final Supplier<List<ServerStats>> running, final Supplier<List<ServerHealth>> stored, final String role) {
         this.running = running;
         this.stored = stored;
         this.role = role;
@@ -30,30 +31,31 @@ final class HealthCheck {
     /** Creates a check of one role, or of all if {@code role} is null. */
     static HealthCheck of(final Configuration configuration, final Path directory, final String role) {
         return new HealthCheck(
-                () -> RunningRoles.of(configuration, directory).read(),
+                () -> RunningServers.of(configuration, directory).read(),
                 () -> StoredServers.of(configuration, directory),
                 role);
     }
 
     /** Returns whether there are servers, and all of them pass. */
-    static boolean passes(final List<RoleHealth> servers, final boolean isLiveEnough) {
-        return !servers.isEmpty() && servers.stream().allMatch(isLiveEnough ? RoleHealth::isLive : RoleHealth::isReady);
+    static boolean passes(final List<ServerHealth> servers, final boolean isLiveEnough) {
+        return !servers.isEmpty()
+                && servers.stream().allMatch(isLiveEnough ? ServerHealth::isLive : ServerHealth::isReady);
     }
 
-    List<RoleStat> read() {
+    List<ServerStats> read() {
         return running.get().stream().filter(found -> isChecked(found.role())).toList();
     }
 
     /** Returns every expected server, given the result of {@link #read()}. */
-    synchronized List<RoleHealth> evaluate(final List<RoleStat> found) {
+    synchronized List<ServerHealth> evaluate(final List<ServerStats> found) {
         stored.get().forEach(this::expect);
-        found.forEach(stat -> expect(RoleHealth.gone(stat.role(), stat.name())));
-        final Map<String, RoleHealth> servers = new TreeMap<>(expected);
-        found.stream().map(RoleHealth::of).forEach(server -> servers.put(server.title(), server));
+        found.forEach(stat -> expect(ServerHealth.gone(stat.role(), stat.name())));
+        final Map<String, ServerHealth> servers = new TreeMap<>(expected);
+        found.stream().map(ServerHealth::of).forEach(server -> servers.put(server.title(), server));
         return List.copyOf(servers.values());
     }
 
-    private void expect(final RoleHealth gone) {
+    private void expect(final ServerHealth gone) {
         if (isChecked(gone.role())) {
             expected.put(gone.title(), gone);
         }

@@ -61,8 +61,8 @@ public final class HealthCommand implements Callable<Integer> {
             return ExitCode.DONE.code();
         }
         final HealthCheck check = HealthCheck.of(settings, directory, role);
-        final List<RoleHealth> servers = check.evaluate(check.read());
-        for (final RoleHealth server : servers) {
+        final List<ServerHealth> servers = check.evaluate(check.read());
+        for (final ServerHealth server : servers) {
             terminal.print(output.json() ? server.json().toString() : server.title() + " " + server.state());
         }
         if (servers.isEmpty()) {

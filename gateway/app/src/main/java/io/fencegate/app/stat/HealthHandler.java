@@ -41,7 +41,7 @@ final class HealthHandler implements HttpHandler {
 
     private void sendHealth(final HttpExchange exchange, final String role, final boolean isLiveEnough)
             throws IOException {
-        final List<RoleHealth> servers;
+        final List<ServerHealth> servers;
         try {
             servers = check.evaluate(check.read()).stream()
                     .filter(server -> role == null || server.role().equals(role))

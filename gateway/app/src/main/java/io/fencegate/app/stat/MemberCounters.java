@@ -23,7 +23,7 @@ final class MemberCounters {
 
     private MemberCounters() {}
 
-    static void read(final CountersFile counters, final RoleStat member) {
+    static void read(final CountersFile counters, final ServerStats member) {
         counters.forEach((typeId, key, label, value) -> {
             if (typeId == AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID) {
                 member.put("nodeRole", Cluster.Role.get(value).name());

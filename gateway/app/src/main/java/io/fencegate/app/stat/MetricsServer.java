@@ -44,7 +44,7 @@ final class MetricsServer implements AutoCloseable {
     static MetricsServer start(final InetSocketAddress address, final HealthCheck check) throws IOException {
         final PrometheusRegistry registry = new PrometheusRegistry();
         registry.register((MultiCollector) () -> {
-            final List<RoleStat> stats = check.read();
+            final List<ServerStats> stats = check.read();
             return snapshots(stats, check.evaluate(stats));
         });
         return new MetricsServer(HTTPServer.builder()
@@ -64,12 +64,12 @@ final class MetricsServer implements AutoCloseable {
         server.close();
     }
 
-    private static MetricSnapshots snapshots(final List<RoleStat> stats, final List<RoleHealth> servers) {
+    private static MetricSnapshots snapshots(final List<ServerStats> stats, final List<ServerHealth> servers) {
         final Map<String, List<InfoDataPointSnapshot>> infos = new TreeMap<>();
         final Map<String, List<CounterDataPointSnapshot>> counters = new TreeMap<>();
         final Map<String, List<GaugeDataPointSnapshot>> gauges = new TreeMap<>();
         final Map<String, String> help = new TreeMap<>();
-        for (final RoleStat role : stats) {
+        for (final ServerStats role : stats) {
             final Labels labels = role.name().isEmpty() ? Labels.EMPTY : Labels.of("name", role.name());
             final String prefix = PREFIX + role.role() + "_";
             role.numbers((counter, member, value, isMonotonic) -> {
@@ -90,7 +90,7 @@ final class MetricsServer implements AutoCloseable {
             }
             points(infos, PREFIX + role.role()).add(new InfoDataPointSnapshot(texts));
         }
-        for (final RoleHealth server : servers) {
+        for (final ServerHealth server : servers) {
             final Labels labels = server.name().isEmpty() ? Labels.EMPTY : Labels.of("name", server.name());
             Map.of("up", server.isLive(), "ready", server.isReady()).forEach((gauge, isSet) -> {
                 final String name = PREFIX + server.role() + "_" + gauge;

@@ -33,10 +33,10 @@ final class NodeCounters implements CountersFile.Visitor {
             "snapshotsFailed",
             "strangersHeard");
 
-    private final RoleStat node;
+    private final ServerStats node;
     private final List<String> keys = new ArrayList<>();
 
-    private NodeCounters(final RoleStat node) {
+    private NodeCounters(final ServerStats node) {
         this.node = node;
     }
 
@@ -45,9 +45,9 @@ final class NodeCounters implements CountersFile.Visitor {
      *
      * @param aeronDirectory the node's driver directory, whose name contains the node's number
      */
-    static RoleStat read(final Path aeronDirectory, final CountersFile counters) {
+    static ServerStats read(final Path aeronDirectory, final CountersFile counters) {
         final String number = aeronDirectory.getFileName().toString().replaceAll(".*node(\\d).*", "$1");
-        final RoleStat node = new RoleStat("sequencer", "node" + number);
+        final ServerStats node = new ServerStats("sequencer", "node" + number);
         node.put("pid", counters.pid());
         final NodeCounters reader = new NodeCounters(node);
         counters.forEach(reader);

@@ -2,8 +2,8 @@ package io.fencegate.app.stat;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Paint;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.cli.TextStyle;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -88,20 +88,20 @@ public final class StatCommand implements Callable<Integer> {
         return address;
     }
 
-    private List<RoleStat> read(final RunningRoles running) {
+    private List<ServerStats> read(final RunningServers running) {
         return running.read().stream()
                 .filter(found -> role == null || found.role().equals(role))
                 .toList();
     }
 
-    private ExitCode print(final List<RoleStat> stats) {
+    private ExitCode print(final List<ServerStats> stats) {
         final String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         if (options.json()) {
             stats.forEach(found -> terminal.print(found.json().put("time", time).toString()));
             return ExitCode.DONE;
         }
-        terminal.print(terminal.screen().out(Paint.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));
-        for (final RoleStat found : stats) {
+        terminal.print(terminal.screen().out(TextStyle.BOLD, String.format(ROW, "ROLE", "COUNTER", "VALUE")));
+        for (final ServerStats found : stats) {
             final String who = (found.role() + " " + found.name()).strip();
             found.lines(zeros).forEach((counter, value) -> terminal.print(String.format(ROW, who, counter, value)));
         }

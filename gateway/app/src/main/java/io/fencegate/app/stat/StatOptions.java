@@ -1,6 +1,5 @@
 package io.fencegate.app.stat;
 
-import io.fencegate.app.calls.Durations;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.ExitCode;
@@ -9,8 +8,9 @@ import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.Lifetime;
-import io.fencegate.app.launch.StateDirectory;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.ShutdownSignal;
+import io.fencegate.app.request.Durations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -51,8 +51,8 @@ final class StatOptions {
      */
     int run(
             final Terminal terminal,
-            final Function<RunningRoles, List<RoleStat>> reader,
-            final Function<List<RoleStat>, ExitCode> printer) {
+            final Function<RunningServers, List<ServerStats>> reader,
+            final Function<List<ServerStats>, ExitCode> printer) {
         final Path directory = configuration.directory(terminal);
         final Configuration settings = settings(configuration, terminal, directory);
         if (configuration.printOnly()) {
@@ -64,7 +64,7 @@ final class StatOptions {
         if (interval == null) {
             return printer.apply(readRunning(reader, settings, directory)).code();
         }
-        try (Lifetime shutdown = Lifetime.install()) {
+        try (ShutdownSignal shutdown = ShutdownSignal.install()) {
             do {
                 printer.apply(readRunning(reader, settings, directory));
             } while (!shutdown.await(intervalMs));
@@ -88,9 +88,10 @@ final class StatOptions {
         }
         final Path directory = configuration.directory(terminal);
         final Configuration settings = settings(configuration, terminal, directory);
-        try (Lifetime shutdown = Lifetime.install();
+        try (ShutdownSignal shutdown = ShutdownSignal.install();
                 MetricsServer server = MetricsServer.start(address, HealthCheck.of(settings, directory, role))) {
-            terminal.printNotice("serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
+            terminal.printNotice(
+                    "serving metrics: http://" + address.getHostString() + ":" + server.port() + "/metrics");
             shutdown.await();
         } catch (final IOException unusable) {
             throw new CommandException(
@@ -103,14 +104,16 @@ final class StatOptions {
 
     static Configuration settings(
             final ConfigurationOptions configuration, final Terminal terminal, final Path directory) {
-        final Path endpoints = StateDirectory.endpointsFile(directory);
+        final Path endpoints = DataDirectory.endpointsFile(directory);
         return configuration.read(
                 terminal, Files.isRegularFile(endpoints) ? List.of(Source.file(endpoints)) : List.of(), Map.of());
     }
 
-    private static List<RoleStat> readRunning(
-            final Function<RunningRoles, List<RoleStat>> reader, final Configuration settings, final Path directory) {
-        final List<RoleStat> stats = reader.apply(RunningRoles.of(settings, directory));
+    private static List<ServerStats> readRunning(
+            final Function<RunningServers, List<ServerStats>> reader,
+            final Configuration settings,
+            final Path directory) {
+        final List<ServerStats> stats = reader.apply(RunningServers.of(settings, directory));
         if (stats.isEmpty()) {
             throw new CommandException(
                     ExitCode.NOT_REACHABLE,

@@ -1,8 +1,8 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.Paint;
 import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.cli.TextStyle;
 import io.fencegate.sequencer.upkeep.Readiness;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,28 +41,29 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.run(terminal, RunningRoles::readNodes, this::print);
+        return options.run(terminal, RunningServers::readNodes, this::print);
     }
 
-    private ExitCode print(final List<RoleStat> nodes) {
+    private ExitCode print(final List<ServerStats> nodes) {
         if (options.json()) {
             nodes.forEach(node -> terminal.print(node.json().toString()));
         } else {
             printTable(nodes);
         }
-        final List<RoleStat> unready = nodes.stream()
+        final List<ServerStats> unready = nodes.stream()
                 .filter(node -> !node.text("readiness").equals(Readiness.READY.name()))
                 .toList();
-        unready.forEach(node -> terminal.printNotice("not ready: node=" + node.name().replace("node", "") + " readiness="
-                + node.text("readiness") + " state=" + node.text("state") + " election=" + node.text("election")
-                + " behind=" + lag(node) + " membersHeard=" + node.text("membersHeard")));
+        unready.forEach(
+                node -> terminal.printNotice("not ready: node=" + node.name().replace("node", "") + " readiness="
+                        + node.text("readiness") + " state=" + node.text("state") + " election=" + node.text("election")
+                        + " behind=" + lag(node) + " membersHeard=" + node.text("membersHeard")));
         return unready.isEmpty() ? ExitCode.DONE : ExitCode.NOT_REACHABLE;
     }
 
-    private void printTable(final List<RoleStat> nodes) {
+    private void printTable(final List<ServerStats> nodes) {
         terminal.print(terminal.screen()
                 .out(
-                        Paint.BOLD,
+                        TextStyle.BOLD,
                         String.format(
                                 ROW,
                                 "NODE",
@@ -77,7 +78,7 @@ public final class StatusCommand implements Callable<Integer> {
                                 "CLIENTS",
                                 "WATCHES",
                                 "SESSIONS")));
-        for (final RoleStat node : nodes) {
+        for (final ServerStats node : nodes) {
             terminal.print(String.format(
                     ROW,
                     node.name().replace("node", ""),
@@ -108,12 +109,12 @@ public final class StatusCommand implements Callable<Integer> {
                 .forEach(terminal::print);
     }
 
-    private static String lag(final RoleStat node) {
+    private static String lag(final ServerStats node) {
         final long applied = node.number("positionApplied", -1);
         return applied < 0 ? "-" : Long.toString(Math.max(0, node.number("positionCommitted", 0) - applied));
     }
 
-    private static String leader(final List<RoleStat> nodes) {
+    private static String leader(final List<ServerStats> nodes) {
         final String leaders = nodes.stream()
                 .filter(node -> node.text("nodeRole").equals("LEADER"))
                 .map(node -> node.name().replace("node", ""))

@@ -1,10 +1,10 @@
 package io.fencegate.app.stat;
 
 import io.fencegate.app.config.Configuration;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.Gateways;
 import io.fencegate.app.launch.PartitionDirectories;
-import io.fencegate.app.launch.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +18,8 @@ final class StoredServers {
     private StoredServers() {}
 
     /** Returns each of them with the state {@code GONE}. */
-    static List<RoleHealth> of(final Configuration configuration, final Path directory) {
-        final List<RoleHealth> servers = new ArrayList<>();
+    static List<ServerHealth> of(final Configuration configuration, final Path directory) {
+        final List<ServerHealth> servers = new ArrayList<>();
         final int partitions = PartitionDirectories.countOf(directory);
         if (partitions == 0) {
             servers.addAll(gateway(configuration, directory, ""));
@@ -28,23 +28,23 @@ final class StoredServers {
             servers.addAll(gateway(configuration, PartitionDirectories.of(directory, index), "partition" + index));
         }
         for (int node = 0; node < NODES_MAX; node++) {
-            if (Files.isDirectory(StateDirectory.sequencer(directory).resolve("node" + node))) {
-                servers.add(RoleHealth.gone("sequencer", "node" + node));
+            if (Files.isDirectory(DataDirectory.sequencer(directory).resolve("node" + node))) {
+                servers.add(ServerHealth.gone("sequencer", "node" + node));
             }
         }
         return servers;
     }
 
-    private static List<RoleHealth> gateway(
+    private static List<ServerHealth> gateway(
             final Configuration configuration, final Path directory, final String name) {
-        final List<RoleHealth> members = IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
+        final List<ServerHealth> members = IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
                 .filter(id -> Files.isDirectory(GatewayDirectory.member(directory, id)))
-                .mapToObj(id -> RoleHealth.gone("gateway", (name.isEmpty() ? "" : name + "/") + "node" + id))
+                .mapToObj(id -> ServerHealth.gone("gateway", (name.isEmpty() ? "" : name + "/") + "node" + id))
                 .toList();
         final boolean hasJournal =
-                StateDirectory.hadJournal(directory) || Files.isDirectory(Gateways.journalOf(configuration, directory));
+                DataDirectory.hadJournal(directory) || Files.isDirectory(Gateways.journalOf(configuration, directory));
         return members.isEmpty() && hasJournal
-                ? List.of(RoleHealth.gone("gateway", name), RoleHealth.gone("driver", name))
+                ? List.of(ServerHealth.gone("gateway", name), ServerHealth.gone("driver", name))
                 : members;
     }
 }

@@ -3,7 +3,7 @@ package io.fencegate.app.timeline;
 import io.fencegate.app.audit.EarlierFences;
 import io.fencegate.app.audit.Identity;
 import io.fencegate.app.audit.TimeOptions;
-import io.fencegate.app.cli.Shapes;
+import io.fencegate.app.cli.Formats;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.journal.recovery.RecordHandler;
@@ -152,7 +152,7 @@ final class TimelineBuilder implements RecordHandler {
 
     private static String laneName(final RecordView record) {
         final String name = nameOf(new Identity(record.label(), record.principal()));
-        return name.isEmpty() ? "client " + Shapes.clientId(record.clientId()) : name;
+        return name.isEmpty() ? "client " + Formats.clientId(record.clientId()) : name;
     }
 
     private static String nameOf(final Identity identity) {

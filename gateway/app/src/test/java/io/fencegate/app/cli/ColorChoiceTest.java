@@ -19,9 +19,9 @@ class ColorChoiceTest {
 
     @Test
     void aChoiceGoesBeforeWhatIsAtTheOtherEnd() {
-        assertEquals("x", Screen.NONE.out(Paint.RED, "x"));
-        assertEquals("\033[31mx\033[0m", Screen.NONE.with(ColorChoice.ALWAYS).out(Paint.RED, "x"));
-        assertEquals("\033[31mx\033[0m", TERMINAL.with(ColorChoice.AUTO).err(Paint.RED, "x"));
-        assertEquals("x", TERMINAL.with(ColorChoice.NEVER).err(Paint.RED, "x"));
+        assertEquals("x", Screen.NONE.out(TextStyle.RED, "x"));
+        assertEquals("\033[31mx\033[0m", Screen.NONE.with(ColorChoice.ALWAYS).out(TextStyle.RED, "x"));
+        assertEquals("\033[31mx\033[0m", TERMINAL.with(ColorChoice.AUTO).err(TextStyle.RED, "x"));
+        assertEquals("x", TERMINAL.with(ColorChoice.NEVER).err(TextStyle.RED, "x"));
     }
 }

@@ -42,6 +42,6 @@ class JsonObjectTest {
     void aTokenIsAlsoAnExactString() {
         assertEquals(
                 "{\"token\":72057594037927937,\"tokenText\":\"72057594037927937\",\"term\":65536,\"serial\":1}",
-                Shapes.putToken(new JsonObject(), (1L << 56) + 1).toString());
+                Formats.putToken(new JsonObject(), (1L << 56) + 1).toString());
     }
 }

@@ -172,7 +172,7 @@ class ConfigurationTest {
         assertContradiction("share ports", Map.of("sequencer.members", "a:9000,a:9004,b:9000"));
         assertContradiction(
                 "raise fences.names.length", Map.of("fences.capacity", "1000", "fences.names.length", "999"));
-        Contradictions.check(configured(Map.of("sequencer.members", "a:9000,a:9005,b:9000")));
+        ConfigurationValidator.check(configured(Map.of("sequencer.members", "a:9000,a:9005,b:9000")));
     }
 
     @Test
@@ -212,7 +212,7 @@ class ConfigurationTest {
 
     private static void assertContradiction(final String expected, final Map<String, String> values) {
         final String message = assertThrows(
-                        ConfigurationException.class, () -> Contradictions.check(configured(values)))
+                        ConfigurationException.class, () -> ConfigurationValidator.check(configured(values)))
                 .getMessage();
         assertTrue(message.contains(expected), message);
         assertTrue(

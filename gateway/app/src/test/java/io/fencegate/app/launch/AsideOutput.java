@@ -1,6 +1,6 @@
 package io.fencegate.app.launch;
 
-import io.fencegate.app.cli.Aside;
+import io.fencegate.app.cli.AsyncOutput;
 import io.fencegate.testsupport.Await;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -11,7 +11,7 @@ final class AsideOutput {
     /** Returns once all messages queued so far are printed. */
     static void awaitPrinted() {
         final AtomicBoolean isPrinted = new AtomicBoolean();
-        Aside.submit(() -> isPrinted.set(true));
+        AsyncOutput.submit(() -> isPrinted.set(true));
         Await.until("the queued messages", isPrinted::get);
     }
 }

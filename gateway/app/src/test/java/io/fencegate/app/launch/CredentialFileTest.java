@@ -32,10 +32,10 @@ class CredentialFileTest {
     @Test
     void whatChangesIsTakenOverAndToldOnceAndWhatCannotBeUsedChangesNothing() throws IOException {
         final Path path = directory.resolve("nodes");
-        OwnerFile.create(path, book("root").format());
+        PrivateFile.create(path, book("root").format());
         final CredentialFile file = new CredentialFile("sequencer", path, new Principal("root"), terminal);
         assertSaid(file, "");
-        OwnerFile.replace(path, book("alice", "root").format());
+        PrivateFile.replace(path, book("alice", "root").format());
         assertSaid(file, "the sequencer reloaded its credentials: principals=2");
         final String good = Files.readString(path);
 
@@ -48,11 +48,11 @@ class CredentialFileTest {
         assertSaid(file, "keeps the current ones: the credentials file is accessible to other users");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         assertSaid(file, "");
-        OwnerFile.replace(path, book("alice").format());
+        PrivateFile.replace(path, book("alice").format());
         assertSaid(file, "keeps the current ones: the operator has no credentials");
         assertEquals(List.of("alice", "root"), List.copyOf(file.book().names()));
 
-        OwnerFile.replace(path, book("root").format());
+        PrivateFile.replace(path, book("root").format());
         assertSaid(file, "the sequencer reloaded its credentials: principals=1");
         assertEquals(List.of("root"), List.copyOf(file.book().names()));
     }
@@ -60,12 +60,12 @@ class CredentialFileTest {
     @Test
     void aHugeFileOrAPipeInPlaceOfTheFileIsRefusedWithoutBlocking() throws Exception {
         final Path path = directory.resolve("nodes");
-        OwnerFile.create(path, book("root").format());
+        PrivateFile.create(path, book("root").format());
         final CredentialFile file = new CredentialFile("gateway", path, Principal.ANONYMOUS, terminal);
 
-        Files.writeString(path, "a\n".repeat(OwnerFile.LENGTH_MAX / 2));
+        Files.writeString(path, "a\n".repeat(PrivateFile.LENGTH_MAX / 2));
         assertSaid(file, "keeps the current ones: the credentials file has too many lines");
-        Files.writeString(path, "a".repeat(OwnerFile.LENGTH_MAX + 1));
+        Files.writeString(path, "a".repeat(PrivateFile.LENGTH_MAX + 1));
         assertSaid(file, "keeps the current ones: the credentials file is too long");
         Files.delete(path);
         assertEquals(

@@ -57,8 +57,8 @@ class GatewaysTest {
         Files.delete(journal);
         assertEquals(Floor.UNTOLD, floor.get(), "its folder is gone");
         Files.createDirectory(journal);
-        StateDirectory.markJournal(system);
-        StateDirectory.markJournal(system);
+        DataDirectory.markJournal(system);
+        DataDirectory.markJournal(system);
         assertEquals(Floor.UNTOLD, floor.get(), "its folder is empty, as where no volume is mounted");
         assertEquals(new Floor(7), Gateways.floorOf(configuration, system, new Floor(7)));
     }

@@ -138,7 +138,7 @@ class SealKeyFileTest {
     void aGatewaysUserHearsOnceOfOtherKeysAndOfEachFailure() throws IOException {
         final SealKeyFile file = write(ONE);
         final ByteArrayOutputStream err = new ByteArrayOutputStream();
-        final ToldKeys told = new ToldKeys(
+        final LoggingKeySource told = new LoggingKeySource(
                 file::live,
                 new Terminal(
                         InputStream.nullInputStream(),

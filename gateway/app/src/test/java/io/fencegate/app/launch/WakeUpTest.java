@@ -7,7 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.EmbeddedDriver;
 import io.fencegate.client.FencedWriter;
@@ -43,18 +43,18 @@ class WakeUpTest {
     private static final int ROUNDS_MAX = 50;
     private static final int WRITES = 200;
 
-    private static Stage stage;
+    private static LocalDeployment stage;
     private static String aeron;
 
     @TempDir
     private Path directory;
 
-    private final Assembly parts = new Assembly(() -> false);
+    private final Components parts = new Components(() -> false);
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
     @BeforeAll
     static void startDriver() {
-        stage = Stage.open(null, "fencegate-wake-");
+        stage = LocalDeployment.open(null, "fencegate-wake-");
         aeron = stage.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
     }
 

@@ -6,10 +6,10 @@ public final class EchoProgram {
 
     /** Runs until standard input ends. */
     public static void main(final String[] args) throws InterruptedException {
-        System.out.println(Facts.of("ready").with("first", args[0]));
-        final Orders orders = Orders.of(System.in);
+        System.out.println(LineMessage.of("ready").with("first", args[0]));
+        final RequestReader orders = RequestReader.of(System.in);
         while (!orders.hasEnded()) {
-            final Facts order = orders.take(100);
+            final LineMessage order = orders.take(100);
             if (order != null) {
                 System.out.println(order.with("again", true));
             }

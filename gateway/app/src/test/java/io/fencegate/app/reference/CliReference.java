@@ -1,8 +1,8 @@
 package io.fencegate.app.reference;
 
-import io.fencegate.app.calls.CallOptions;
 import io.fencegate.app.cli.ConfigurationOptions;
 import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.request.ClientOptions;
 import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ final class CliReference {
     }
 
     private static final List<SharedOptions> SHARED = List.of(
-            new SharedOptions("Connection options", new CallOptions()),
+            new SharedOptions("Connection options", new ClientOptions()),
             new SharedOptions("Configuration options", new ConfigurationOptions()),
             new SharedOptions("Output options", new OutputOptions()));
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 /** What Prometheus is served of the roles that run. */
 @Timeout(60)
 class MetricsServerTest {
-    private final RoleStat gateway = new RoleStat("gateway", "");
-    private final RoleStat node = new RoleStat("sequencer", "node2");
+    private final ServerStats gateway = new ServerStats("gateway", "");
+    private final ServerStats node = new ServerStats("sequencer", "node2");
 
     @Test
     void aScrapeReadsEveryNumberAndStateOfWhatRunsThen() throws IOException, InterruptedException {

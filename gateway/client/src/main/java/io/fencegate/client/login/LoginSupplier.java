@@ -76,7 +76,9 @@ public final class LoginSupplier {
      * @return true at most once for each refusal
      */
     public boolean takeHopeless() {
-        final boolean isPermanent = hasNewRefusal && consecutiveRefusals >= CONSECUTIVE_REFUSALS_MAX && refusal != LoginRefusal.SESSION_LIMIT;
+        final boolean isPermanent = hasNewRefusal
+                && consecutiveRefusals >= CONSECUTIVE_REFUSALS_MAX
+                && refusal != LoginRefusal.SESSION_LIMIT;
         hasNewRefusal = false;
         return isPermanent;
     }

@@ -52,7 +52,7 @@ public final class RecordReplay implements AutoCloseable {
             ClientThread thread,
             CallTimer timer) {}
 
-    private final ReplayAnswers responseHandler = new Answers();
+    private final ReplayResponseHandler responseHandler = new ResponseHandler();
     private final PayloadCrc payloadCrc = new PayloadCrc();
     private final ReplayedRecord last = new ReplayedRecord();
     private final Place context;
@@ -99,7 +99,8 @@ public final class RecordReplay implements AutoCloseable {
         this.context = context;
         this.range = range;
         cursor = new FollowerCursor(range);
-        backoff = context.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
+        backoff =
+                context.times().newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
         startRetry = context.times().newRetryTimer();
         finder = context.gateway().members().isEmpty()
                 ? null
@@ -362,12 +363,13 @@ public final class RecordReplay implements AutoCloseable {
     }
 
     /** Handles the gateway's responses on the client's thread. */
-    private final class Answers implements ReplayAnswers {
+    private final class ResponseHandler implements ReplayResponseHandler {
         @Override
         public void onStarted(final long journalId, final long generation) {
             final GatewayIdentity found = new GatewayIdentity(journalId, generation);
             if (knownIdentity != null && !knownIdentity.mayBecome(found)) {
-                fatalError = new GatewayWentBackException(knownIdentity.journalId(), knownIdentity.generation(), journalId, generation);
+                fatalError = new GatewayWentBackException(
+                        knownIdentity.journalId(), knownIdentity.generation(), journalId, generation);
                 return;
             }
             knownIdentity = found;

@@ -26,11 +26,11 @@ final class ReplayAdapter implements FragmentHandler {
     private final ReplayEndedDecoder ended = new ReplayEndedDecoder();
     private final ReplayedRecord record = new ReplayedRecord();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
-    private final ReplayAnswers responseHandler;
+    private final ReplayResponseHandler responseHandler;
     private final Consumer<Verdict> refusals;
 
     /** Passes replay messages to the handler, and the verdict of a {@code RequestRefused} to {@code refusals}. */
-    ReplayAdapter(final ReplayAnswers responseHandler, final Consumer<Verdict> refusals) {
+    ReplayAdapter(final ReplayResponseHandler responseHandler, final Consumer<Verdict> refusals) {
         this.responseHandler = responseHandler;
         this.refusals = refusals;
     }
@@ -47,8 +47,8 @@ final class ReplayAdapter implements FragmentHandler {
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
                 || header.blockLength() > bodyLength
                 || !dispatch(buffer, body, bodyLength)) {
-            responseHandler.onUnreadable("schemaId=" + header.schemaId() + " templateId=" + header.templateId() + " version="
-                    + header.version() + " length=" + length);
+            responseHandler.onUnreadable("schemaId=" + header.schemaId() + " templateId=" + header.templateId()
+                    + " version=" + header.version() + " length=" + length);
         }
     }
 

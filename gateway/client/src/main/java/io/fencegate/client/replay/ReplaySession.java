@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class ReplaySession implements AutoCloseable {
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
-    private final ReplayAnswers responseHandler;
+    private final ReplayResponseHandler responseHandler;
     private final GatewayConnection connection;
     private final int requestLength;
     private boolean isRequestSent;
@@ -31,7 +31,7 @@ final class ReplaySession implements AutoCloseable {
             final long clientId,
             final ReplayRange range,
             final short followingMode,
-            final ReplayAnswers responseHandler) {
+            final ReplayResponseHandler responseHandler) {
         this.responseHandler = responseHandler;
         final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
         final int nameLength = ResourceName.encode(range.resource(), name, 0);
@@ -45,8 +45,8 @@ final class ReplaySession implements AutoCloseable {
                 .putResource(name, 0, nameLength);
         SchemaHistory.WIRE.stamp(request);
         requestLength = WireLimits.HEADER_LENGTH + replay.encodedLength();
-        connection =
-                GatewayConnection.ofReplay(aeron, gateway, new ReplayAdapter(responseHandler, this::onRefused), this::markLost);
+        connection = GatewayConnection.ofReplay(
+                aeron, gateway, new ReplayAdapter(responseHandler, this::onRefused), this::markLost);
     }
 
     /** Sends the request or reads one fragment, so that the caller can stop after any record. */

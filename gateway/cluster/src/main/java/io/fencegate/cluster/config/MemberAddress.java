@@ -58,7 +58,9 @@ public record MemberAddress(
 
     /** Returns each member's consensus endpoint as {@code host:port}, ordered by member ID. */
     public static List<String> consensusEndpoints(final List<MemberAddress> members) {
-        return members.stream().map(member -> member.endpoint(member.consensusPort)).toList();
+        return members.stream()
+                .map(member -> member.endpoint(member.consensusPort))
+                .toList();
     }
 
     /** Formats the members for Aeron Cluster's {@code clusterMembers} setting. */

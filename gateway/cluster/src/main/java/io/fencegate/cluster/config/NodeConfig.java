@@ -19,7 +19,7 @@ public record NodeConfig(
         List<MemberAddress> members,
         StorageConfig storage,
         ClusterTimings timings,
-        Threading threading,
+        ThreadingConfig threading,
         MaintenanceConfig maintenance) {
     private static final int MEMBERS_MAX = 5;
 

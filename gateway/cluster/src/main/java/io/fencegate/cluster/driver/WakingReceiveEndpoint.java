@@ -21,7 +21,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  *
  * <p>Opened and closed by the driver's conductor; the rest runs in the receiver's duty cycle.
  */
-final class WakingReceiveEndpoint extends SoundReceiveEndpoint {
+final class WakingReceiveEndpoint extends ValidatingReceiveEndpoint {
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
     private final LocalDriver driver;
 

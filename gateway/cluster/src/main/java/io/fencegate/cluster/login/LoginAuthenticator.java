@@ -53,7 +53,7 @@ public final class LoginAuthenticator implements Authenticator {
         this.config = config;
         this.counters = counters;
         sessionLimit = new SessionLimit(config.sessionsMax(), counters);
-        attempts = new Bounded(2 * config.sessionsMax() + SessionLimit.CONNECTING_MAX);
+        attempts = new BoundedAttempts(2 * config.sessionsMax() + SessionLimit.CONNECTING_MAX);
     }
 
     @Override
@@ -190,12 +190,12 @@ public final class LoginAuthenticator implements Authenticator {
     }
 
     /** A map that evicts its oldest attempt when it is full. */
-    private static final class Bounded extends LinkedHashMap<Long, Attempt> {
+    private static final class BoundedAttempts extends LinkedHashMap<Long, Attempt> {
         private static final long serialVersionUID = 1L;
 
         private final int attemptsMax;
 
-        Bounded(final int attemptsMax) {
+        BoundedAttempts(final int attemptsMax) {
             this.attemptsMax = attemptsMax;
         }
 

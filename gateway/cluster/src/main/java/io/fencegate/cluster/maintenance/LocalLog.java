@@ -23,8 +23,8 @@ final class LocalLog implements AutoCloseable {
     private Snapshots snapshots = new Snapshots(LogPositions.NONE, LogPositions.NONE, List.of());
     private long lastTermId = Aeron.NULL_VALUE;
     private long purgedLast = Aeron.NULL_VALUE;
-    private Recording log;
-    private Recording found;
+    private RecordingExtent log;
+    private RecordingExtent found;
 
     LocalLog(final File cluster, final AeronArchive archive) {
         this.cluster = cluster;
@@ -102,7 +102,7 @@ final class LocalLog implements AutoCloseable {
     }
 
     /** Returns a recording's descriptor, or null if the archive has none with this ID. */
-    private Recording find(final long id) {
+    private RecordingExtent find(final long id) {
         found = null;
         archive.listRecording(
                 id,
@@ -121,10 +121,10 @@ final class LocalLog implements AutoCloseable {
                         streamId,
                         strippedChannel,
                         originalChannel,
-                        sourceIdentity) -> found = new Recording(id, start, termBufferLength, segmentFileLength));
+                        sourceIdentity) -> found = new RecordingExtent(id, start, termBufferLength, segmentFileLength));
         return found;
     }
 
     /** The fields of a recording's descriptor that purging needs. */
-    private record Recording(long id, long start, int termLength, int segmentLength) {}
+    private record RecordingExtent(long id, long start, int termLength, int segmentLength) {}
 }

@@ -36,7 +36,7 @@ public final class MaintenanceAgent implements Agent {
     private final Aeron aeron;
     private final EpochClock clock;
     private final ServiceHooks service;
-    private final NodeParts control;
+    private final NodeControl control;
     private final ErrorHandler errorHandler;
     private final MembershipTracker members;
     private final StatusExchange exchange;
@@ -45,8 +45,8 @@ public final class MaintenanceAgent implements Agent {
     private final SnapshotTracker snapshots;
     private final MaintenanceCounters counters;
     private Membership membership;
-    private ConsensusGauges consensus;
-    private Seeding logCopy;
+    private ConsensusCounters consensus;
+    private LogCopy logCopy;
     private volatile LogPositions extent = LogPositions.EMPTY;
     private String lastReported = "";
     private boolean isRefused;
@@ -69,7 +69,7 @@ public final class MaintenanceAgent implements Agent {
             final AeronArchive archive,
             final EpochClock clock,
             final ServiceHooks service,
-            final NodeParts control,
+            final NodeControl control,
             final ErrorHandler errorHandler) {
         this.node = node;
         this.aeron = aeron;
@@ -94,7 +94,7 @@ public final class MaintenanceAgent implements Agent {
 
     /** Records that the consensus module is running. Another thread may call this before the agent's thread starts. */
     public void onStarted(final ConsensusModule.Context module) {
-        consensus = new ConsensusGauges(aeron.countersReader(), module);
+        consensus = new ConsensusCounters(aeron.countersReader(), module);
         readiness = NodeState.JOINING;
     }
 
@@ -140,7 +140,8 @@ public final class MaintenanceAgent implements Agent {
     }
 
     private void onStatus(final MemberStatus status) {
-        if (membership.state() == DirectoryState.MEMBER && MembershipTracker.isForeign(status, membership.initialIncarnations())) {
+        if (membership.state() == DirectoryState.MEMBER
+                && MembershipTracker.isForeign(status, membership.initialIncarnations())) {
             foreignStatuses++;
         }
         members.onStatus(clock.time(), status);
@@ -154,7 +155,8 @@ public final class MaintenanceAgent implements Agent {
         if (!consensus.isJoined() || !service.isBootstrapped()) {
             return tracker.onJoining(nowMs);
         }
-        final long committed = Math.max(consensus.committed(), members.committed(nowMs, membership.initialIncarnations()));
+        final long committed =
+                Math.max(consensus.committed(), members.committed(nowMs, membership.initialIncarnations()));
         return tracker.onJoined(
                 nowMs,
                 committed,
@@ -213,7 +215,7 @@ public final class MaintenanceAgent implements Agent {
             case BOOTSTRAP -> storeMembership(DirectoryState.MEMBER, decision);
             case SEED -> {
                 storeMembership(DirectoryState.SEEDING, decision);
-                logCopy = new Seeding(control.startCopy(), aeron.countersReader());
+                logCopy = new LogCopy(control.startCopy(), aeron.countersReader());
                 publishReadiness(NodeState.SEEDING);
             }
             case AWAIT_SEED -> publishReadiness(NodeState.SEEDING);

@@ -22,21 +22,21 @@ record Snapshots(long newest, long second, List<Long> outdated) {
     private static final int SERVICE_ID = 0;
 
     /** The term and position that match the two parts of a snapshot. */
-    private record Moment(long leadershipTermId, long logPosition) {
-        private static Moment of(final RecordingLog.Entry entry) {
-            return new Moment(entry.leadershipTermId, entry.logPosition);
+    private record SnapshotId(long leadershipTermId, long logPosition) {
+        private static SnapshotId of(final RecordingLog.Entry entry) {
+            return new SnapshotId(entry.leadershipTermId, entry.logPosition);
         }
     }
 
     static Snapshots of(final List<RecordingLog.Entry> entries) {
         // The recording log is never trimmed and grows with every snapshot, so the parts are matched through a set.
-        final Set<Moment> serviceParts = entries.stream()
+        final Set<SnapshotId> serviceParts = entries.stream()
                 .filter(entry -> isPart(entry, SERVICE_ID) && entry.isValid)
-                .map(Moment::of)
+                .map(SnapshotId::of)
                 .collect(Collectors.toSet());
         final List<Long> positions = entries.stream()
                 .filter(entry -> isPart(entry, ConsensusModule.Configuration.SERVICE_ID) && entry.isValid)
-                .filter(consensusPart -> serviceParts.contains(Moment.of(consensusPart)))
+                .filter(consensusPart -> serviceParts.contains(SnapshotId.of(consensusPart)))
                 .map(entry -> entry.logPosition)
                 .distinct()
                 .sorted(Comparator.reverseOrder())

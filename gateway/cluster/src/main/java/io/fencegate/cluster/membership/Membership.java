@@ -30,7 +30,8 @@ import java.util.zip.CRC32C;
  * @param initialIncarnations each member's incarnation at bootstrap; all 0 while the directory is empty, or if the cluster
  *     predates this file
  */
-public record Membership(int memberId, int members, DirectoryState state, long incarnation, List<Long> initialIncarnations) {
+public record Membership(
+        int memberId, int members, DirectoryState state, long incarnation, List<Long> initialIncarnations) {
     public static final String FILE_NAME = "membership";
 
     private static final String FORMAT = "1";
@@ -128,7 +129,10 @@ public record Membership(int memberId, int members, DirectoryState state, long i
         try {
             Files.createDirectories(directory);
             try (FileChannel channel = FileChannel.open(
-                    temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+                    temporary,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.WRITE)) {
                 final ByteBuffer bytes = ByteBuffer.wrap(withChecksum(text).getBytes(StandardCharsets.US_ASCII));
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);

@@ -204,7 +204,8 @@ public final class MembershipTracker {
 
     /** Returns whether a status comes from a member of a cluster with other initial incarnations. */
     public static boolean isForeign(final MemberStatus status, final List<Long> initialIncarnations) {
-        return status.state() == DirectoryState.MEMBER && !status.initialIncarnations().equals(initialIncarnations);
+        return status.state() == DirectoryState.MEMBER
+                && !status.initialIncarnations().equals(initialIncarnations);
     }
 
     private Decision decideMember(final long nowMs, final MemberStatus own) {
@@ -221,7 +222,8 @@ public final class MembershipTracker {
                     : decision(
                             Step.WAIT,
                             initialIncarnations,
-                            "has an outdated log and is waiting for a majority to copy from: " + describeMembers(nowMs));
+                            "has an outdated log and is waiting for a majority to copy from: "
+                                    + describeMembers(nowMs));
         }
         if (1 + countPeers(nowMs, initialIncarnations) >= majority()) {
             return decision(Step.START, initialIncarnations, "");
@@ -231,10 +233,11 @@ public final class MembershipTracker {
             return decision(
                     Step.REFUSE,
                     initialIncarnations,
-                    "has a directory that belongs to another cluster: founders=" + hex(initialIncarnations) + " foundersOfOthers="
-                            + hex(others) + "; check " + role + ".members and --dir");
+                    "has a directory that belongs to another cluster: founders=" + hex(initialIncarnations)
+                            + " foundersOfOthers=" + hex(others) + "; check " + role + ".members and --dir");
         }
-        return decision(Step.WAIT, initialIncarnations, "is waiting for a majority of its cluster: " + describeMembers(nowMs));
+        return decision(
+                Step.WAIT, initialIncarnations, "is waiting for a majority of its cluster: " + describeMembers(nowMs));
     }
 
     /** Returns the highest second-newest snapshot that this many members, including this one, have reached. */
@@ -302,19 +305,24 @@ public final class MembershipTracker {
             return decision(
                     Step.WAIT,
                     Membership.noIncarnations(members),
-                    "has no log and is waiting for all members to confirm that the cluster is new: " + describeMembers(nowMs));
+                    "has no log and is waiting for all members to confirm that the cluster is new: "
+                            + describeMembers(nowMs));
         }
-        final boolean hasSnapshot = others().anyMatch(i ->
-                isActive(i, nowMs) && belongsTo(i, initialIncarnations) && statuses[i].log().snapshotNewest() >= 0);
+        final boolean hasSnapshot = others().anyMatch(i -> isActive(i, nowMs)
+                && belongsTo(i, initialIncarnations)
+                && statuses[i].log().snapshotNewest() >= 0);
         if (countPeers(nowMs, initialIncarnations) >= majority() && hasSnapshot) {
             return decision(Step.SEED, initialIncarnations, "has no log and is copying it from the leader");
         }
         return decision(
-                Step.AWAIT_SEED, initialIncarnations, "has no log and is waiting for a leader to copy it from: " + describeMembers(nowMs));
+                Step.AWAIT_SEED,
+                initialIncarnations,
+                "has no log and is waiting for a leader to copy it from: " + describeMembers(nowMs));
     }
 
     private boolean wasBootstrappedWith(final MemberStatus status, final long incarnation) {
-        return status.state() == DirectoryState.MEMBER && status.initialIncarnations().get(memberId) == incarnation;
+        return status.state() == DirectoryState.MEMBER
+                && status.initialIncarnations().get(memberId) == incarnation;
     }
 
     /** Returns the initial incarnations that most active members report, other than the excluded ones; null if none. */

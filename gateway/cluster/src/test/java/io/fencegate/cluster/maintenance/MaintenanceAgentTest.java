@@ -113,7 +113,7 @@ class MaintenanceAgentTest {
     }
 
     /** Counts the ends of a maintenance agent that starts nothing. */
-    private static final class Ends implements NodeParts {
+    private static final class Ends implements NodeControl {
         private int count;
 
         @Override

@@ -122,7 +122,8 @@ class MembershipTrackerTest {
 
         final Decision decision = decide(lax);
         assertEquals(Step.REFUSE, decision.step());
-        assertTrue(decision.message().contains("require a login, but other members do: members=1;"), decision.message());
+        assertTrue(
+                decision.message().contains("require a login, but other members do: members=1;"), decision.message());
         assertEquals(Step.START, decide(strict).step());
         assertEquals("", tracker.loginMismatch(nowMs, strict));
         nowMs += SILENCE_MS + 1;
@@ -200,8 +201,8 @@ class MembershipTrackerTest {
     @Test
     void whoIsAloneIsComplete() {
         final MembershipTracker alone = new MembershipTracker("sequencer", 0, 1, SILENCE_MS, 0);
-        final MemberStatus own = new MemberStatus(
-                0, DirectoryState.EMPTY, 10, List.of(10L), List.of(0L), -1, LogPositions.EMPTY, false);
+        final MemberStatus own =
+                new MemberStatus(0, DirectoryState.EMPTY, 10, List.of(10L), List.of(0L), -1, LogPositions.EMPTY, false);
 
         assertEquals(Step.BOOTSTRAP, alone.decide(nowMs, own).step());
         assertEquals(List.of(10L), alone.decide(nowMs, own).initialIncarnations());

@@ -19,7 +19,7 @@ public final class AccessTable {
     public static final int RULES_MAX = 1000;
 
     private final List<AccessRule> rules = new ArrayList<>();
-    private final Map<String, Prefixes> prefixes = new HashMap<>();
+    private final Map<String, PrefixIndex> prefixes = new HashMap<>();
     private long revision;
     private AccessChange lastChange = AccessChange.NONE;
 
@@ -171,7 +171,7 @@ public final class AccessTable {
         if (own.isEmpty()) {
             prefixes.remove(rule.principal());
         } else {
-            prefixes.put(rule.principal(), new Prefixes(own));
+            prefixes.put(rule.principal(), new PrefixIndex(own));
         }
     }
 
@@ -189,7 +189,7 @@ public final class AccessTable {
 
     private boolean allows(
             final String principal, final Right right, final DirectBuffer name, final int offset, final int length) {
-        final Prefixes own = prefixes.get(principal);
+        final PrefixIndex own = prefixes.get(principal);
         return own != null && right.isIn(own.rights(name, offset, length));
     }
 

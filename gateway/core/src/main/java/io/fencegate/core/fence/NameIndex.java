@@ -16,11 +16,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class NameIndex {
     private final long address;
     private final long bucketCount;
-    private final NameHash nameHash;
+    private final NameIndexHash nameHash;
     private final FenceArena arena;
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
 
-    NameIndex(final long address, final int capacity, final NameHash nameHash, final FenceArena arena) {
+    NameIndex(final long address, final int capacity, final NameIndexHash nameHash, final FenceArena arena) {
         this.address = address;
         bucketCount = bucketCount(capacity);
         this.nameHash = nameHash;

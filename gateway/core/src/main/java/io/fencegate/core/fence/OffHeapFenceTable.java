@@ -69,7 +69,7 @@ public final class OffHeapFenceTable implements FenceTable {
         region = new OffHeapRegion(slotsLength + indexLength + FenceArena.length(capacity, nameBytesMax));
         slotsAddress = region.address();
         arena = new FenceArena(slotsAddress + slotsLength + indexLength, capacity, nameBytesMax);
-        index = new NameIndex(slotsAddress + slotsLength, capacity, new NameHash(nameSeed), arena);
+        index = new NameIndex(slotsAddress + slotsLength, capacity, new NameIndexHash(nameSeed), arena);
     }
 
     @Override
@@ -523,7 +523,8 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     private static long sequenceLastAt(final long slot) {
-        final boolean isUnderFence = UnsafeApi.getLong(slot + LAST_TOKEN_OFFSET) == UnsafeApi.getLong(slot + TOKEN_OFFSET);
+        final boolean isUnderFence =
+                UnsafeApi.getLong(slot + LAST_TOKEN_OFFSET) == UnsafeApi.getLong(slot + TOKEN_OFFSET);
         return isUnderFence ? UnsafeApi.getLong(slot + LAST_SEQUENCE_OFFSET) : 0;
     }
 

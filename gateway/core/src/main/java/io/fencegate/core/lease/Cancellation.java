@@ -1,8 +1,8 @@
 package io.fencegate.core.lease;
 
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.order.NameOrder;
 
 /**
@@ -12,25 +12,25 @@ import io.fencegate.core.lease.order.NameOrder;
  * <p>Not thread-safe.
  */
 final class Cancellation {
-    private final AnswerCache cache;
-    private final Succession leases;
-    private final LeaseCommand placeholder = new LeaseCommand();
+    private final ResponseCache cache;
+    private final ActiveLeases leases;
+    private final DecodedCommand placeholder = new DecodedCommand();
 
-    Cancellation(final AnswerCache cache, final Succession leases) {
+    Cancellation(final ResponseCache cache, final ActiveLeases leases) {
         this.cache = cache;
         this.leases = leases;
     }
 
     /** Cancels the wait that the command names. Returns false if there is no such acquire, or it ended otherwise. */
-    boolean run(final Request cancel, final Lease lease, final long logTimeMs) {
-        final Client client = cancel.client();
-        final Request acquire = client.find(cancel.waitRequestId());
+    boolean run(final RequestEntry cancel, final LeaseEntry lease, final long logTimeMs) {
+        final ClientEntry client = cancel.client();
+        final RequestEntry acquire = client.find(cancel.waitRequestId());
         if (acquire == null) {
-            return Client.precedes(cancel.waitRequestId(), cancel.id())
+            return ClientEntry.precedes(cancel.waitRequestId(), cancel.id())
                     && !client.hasEvicted(cancel.waitRequestId())
                     && cancelBeforeArrival(cancel, lease, logTimeMs);
         }
-        if (acquire.kind() != CommandKind.ACQUIRE || NameOrder.compare(acquire.name(), cancel.name()) != 0) {
+        if (acquire.kind() != CachedCommandKind.ACQUIRE || NameOrder.compare(acquire.name(), cancel.name()) != 0) {
             return false;
         }
         return acquire.isQueued()
@@ -38,9 +38,10 @@ final class Cancellation {
                 : acquire.verdict() == LeaseVerdict.WAIT_CANCELLED;
     }
 
-    private boolean cancelBeforeArrival(final Request cancel, final Lease lease, final long logTimeMs) {
+    private boolean cancelBeforeArrival(final RequestEntry cancel, final LeaseEntry lease, final long logTimeMs) {
         placeholder.from(cancel.client().id(), cancel.waitRequestId());
-        final Request acquire = cache.addRequest(cancel.client(), CommandKind.ACQUIRE, placeholder, cancel.name());
+        final RequestEntry acquire =
+                cache.addRequest(cancel.client(), CachedCommandKind.ACQUIRE, placeholder, cancel.name());
         leases.respond(acquire, LeaseVerdict.WAIT_CANCELLED, lease, logTimeMs);
         return true;
     }

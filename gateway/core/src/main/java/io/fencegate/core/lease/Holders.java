@@ -1,7 +1,7 @@
 package io.fencegate.core.lease;
 
 import io.fencegate.core.access.Principal;
-import io.fencegate.core.lease.command.CommandKind;
+import io.fencegate.core.lease.command.CachedCommandKind;
 import io.fencegate.core.lease.command.Label;
 import java.util.function.ObjLongConsumer;
 
@@ -14,15 +14,16 @@ import java.util.function.ObjLongConsumer;
  * <p>Not thread-safe.
  */
 public final class Holders {
-    private final AnswerCache clients;
+    private final ResponseCache clients;
 
-    Holders(final AnswerCache clients) {
+    Holders(final ResponseCache clients) {
         this.clients = clients;
     }
 
     /** Applies the label of a new command, and returns its client. */
-    static Client labelled(final Client client, final CommandKind kind, final Label label) {
-        if (!label.isEmpty() && (kind == CommandKind.ACQUIRE || client.label().isEmpty())) {
+    static ClientEntry labelled(final ClientEntry client, final CachedCommandKind kind, final Label label) {
+        if (!label.isEmpty()
+                && (kind == CachedCommandKind.ACQUIRE || client.label().isEmpty())) {
             client.label(label);
         }
         return client;
@@ -30,13 +31,13 @@ public final class Holders {
 
     /** Returns a client's label, which is empty if the client is unknown. */
     public Label labelOf(final long clientId) {
-        final Client client = clients.find(clientId);
+        final ClientEntry client = clients.find(clientId);
         return client == null ? Label.NONE : client.label();
     }
 
     /** Returns a client's principal, which is anonymous if the client is unknown. */
     public Principal principalOf(final long clientId) {
-        final Client client = clients.find(clientId);
+        final ClientEntry client = clients.find(clientId);
         return client == null ? Principal.ANONYMOUS : client.principal();
     }
 
@@ -51,7 +52,7 @@ public final class Holders {
 
     /** Restores a label from a snapshot, or throws {@link IllegalStateException} if its client is not in it. */
     public void restore(final long clientId, final Label label) {
-        final Client client = clients.find(clientId);
+        final ClientEntry client = clients.find(clientId);
         if (client == null) {
             throw new IllegalStateException("the snapshot is inconsistent: label without its client: " + clientId);
         }

@@ -5,8 +5,8 @@ import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
  * <li>each watch.
  * </ol>
  *
- * <p>Equal states are visited in the same order. Repeating the calls on {@link LeaseState#restorer()} gives an equal
+ * <p>Equal states are visited in the same order. Repeating the calls on {@link LeaseMachineState#restorer()} gives an equal
  * state.
  *
  * <p>Called by the thread that drives the lease table, and must not call the table. Times are milliseconds of log time.
@@ -94,8 +94,8 @@ public interface LeaseStateVisitor {
      * @param deadlineMs the deadline of the lease that the response reports
      */
     void onResponse(
-            CommandKind kind,
-            LeaseCommand command,
+            CachedCommandKind kind,
+            DecodedCommand command,
             LeaseVerdict verdict,
             long holder,
             long token,
@@ -113,7 +113,7 @@ public interface LeaseStateVisitor {
      * @param deadlineMs when the wait times out
      * @param order the wait's arrival order among all waits
      */
-    void onWait(LeaseCommand acquire, long deadlineMs, long order);
+    void onWait(DecodedCommand acquire, long deadlineMs, long order);
 
     /**
      * The next watch.
@@ -121,5 +121,5 @@ public interface LeaseStateVisitor {
      * @param command the watch's client ID, request ID and principal, with its prefix as the name
      * @param sessionId the session that it is bound to
      */
-    void onWatch(long number, LeaseCommand command, long sessionId);
+    void onWatch(long number, DecodedCommand command, long sessionId);
 }

@@ -4,18 +4,18 @@ import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseAnswers;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
+import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.core.lease.command.LeaseVisitor;
 import io.fencegate.core.lease.command.LiveLimits;
-import io.fencegate.core.lease.order.Name;
 import io.fencegate.core.lease.order.NamePool;
+import io.fencegate.core.lease.order.PooledName;
 import io.fencegate.core.lease.order.TokenSequence;
-import io.fencegate.core.lease.watch.LeaseEvents;
 import io.fencegate.core.lease.watch.Watch;
+import io.fencegate.core.lease.watch.WatchEventSink;
 import io.fencegate.core.lease.watch.WatchTable;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -24,7 +24,7 @@ import org.agrona.DirectBuffer;
 /**
  * The sequencer's lease state machine: who holds each lease, who waits for it, and the cached responses.
  *
- * <p>Each command gets one response through {@link LeaseAnswers}. It may also cause responses to clients whose waits it
+ * <p>Each command gets one response through {@link LeaseResponseSink}. It may also cause responses to clients whose waits it
  * ends. The caller first checks {@link #isOwner}. Then the first match decides:
  * <ol>
  * <li>{@code BAD_NAME}, {@code TTL_OUT_OF_RANGE}, {@code WAIT_OUT_OF_RANGE};
@@ -46,18 +46,21 @@ import org.agrona.DirectBuffer;
  */
 public final class LeaseTable {
     private final LiveLimits limits;
-    private final LeaseAnswers responses;
+    private final LeaseResponseSink responses;
     private final AccessTable access = new AccessTable();
-    private final AnswerCache cache;
+    private final ResponseCache cache;
     private final Holders holders;
-    private final Succession leases;
+    private final ActiveLeases leases;
     private final WatchTable watches;
     private final Cancellation cancellation;
     private final NamePool names = new NamePool();
 
     /** Creates an empty table that treats every waiter as connected. */
     public LeaseTable(
-            final LiveLimits limits, final TokenSequence tokens, final LeaseAnswers responses, final LeaseEvents events) {
+            final LiveLimits limits,
+            final TokenSequence tokens,
+            final LeaseResponseSink responses,
+            final WatchEventSink events) {
         this(limits, tokens, responses, events, clientId -> true);
     }
 
@@ -74,15 +77,15 @@ public final class LeaseTable {
     public LeaseTable(
             final LiveLimits limits,
             final TokenSequence tokens,
-            final LeaseAnswers responses,
-            final LeaseEvents events,
+            final LeaseResponseSink responses,
+            final WatchEventSink events,
             final LongPredicate isConnected) {
         this.limits = limits;
         this.responses = responses;
-        cache = new AnswerCache(limits);
+        cache = new ResponseCache(limits);
         holders = new Holders(cache);
         watches = new WatchTable(limits, events);
-        leases = new Succession(tokens, access, cache, watches, responses, isConnected);
+        leases = new ActiveLeases(tokens, access, cache, watches, responses, isConnected);
         cancellation = new Cancellation(cache, leases);
     }
 
@@ -97,13 +100,14 @@ public final class LeaseTable {
      *
      * @param command uses the name, {@code ttlMs} and {@code waitMs} (0 for no wait)
      */
-    public void acquire(final LeaseCommand command, final long logTimeMs) {
-        final Client client = admit(CommandKind.ACQUIRE, command, logTimeMs);
+    public void acquire(final DecodedCommand command, final long logTimeMs) {
+        final ClientEntry client = admit(CachedCommandKind.ACQUIRE, command, logTimeMs);
         if (client == null) {
             return;
         }
-        final Lease lease = leases.findLive(command, logTimeMs);
-        final Request request = cache.addRequest(client, CommandKind.ACQUIRE, command, nameOf(command, lease));
+        final LeaseEntry lease = leases.findLive(command, logTimeMs);
+        final RequestEntry request =
+                cache.addRequest(client, CachedCommandKind.ACQUIRE, command, nameOf(command, lease));
         if (lease == null && leases.leases() >= limits.current().leases()) {
             leases.respond(request, LeaseVerdict.TOO_MANY_LEASES, null, logTimeMs);
         } else if (lease == null) {
@@ -129,13 +133,13 @@ public final class LeaseTable {
      *
      * @param command uses the name, {@code token} and {@code ttlMs}
      */
-    public void renew(final LeaseCommand command, final long logTimeMs) {
-        final Client client = admit(CommandKind.RENEW, command, logTimeMs);
+    public void renew(final DecodedCommand command, final long logTimeMs) {
+        final ClientEntry client = admit(CachedCommandKind.RENEW, command, logTimeMs);
         if (client == null) {
             return;
         }
-        final Lease lease = leases.findLive(command, logTimeMs);
-        final Request request = cache.addRequest(client, CommandKind.RENEW, command, nameOf(command, lease));
+        final LeaseEntry lease = leases.findLive(command, logTimeMs);
+        final RequestEntry request = cache.addRequest(client, CachedCommandKind.RENEW, command, nameOf(command, lease));
         if (lease != null && lease.isHeldBy(client, command.token())) {
             leases.extend(lease, command.ttlMs(), logTimeMs);
             leases.respond(request, LeaseVerdict.RENEWED, lease, logTimeMs);
@@ -150,13 +154,14 @@ public final class LeaseTable {
      *
      * @param command uses the name and {@code token}
      */
-    public void release(final LeaseCommand command, final long logTimeMs) {
-        final Client client = admit(CommandKind.RELEASE, command, logTimeMs);
+    public void release(final DecodedCommand command, final long logTimeMs) {
+        final ClientEntry client = admit(CachedCommandKind.RELEASE, command, logTimeMs);
         if (client == null) {
             return;
         }
-        final Lease lease = leases.findLive(command, logTimeMs);
-        final Request request = cache.addRequest(client, CommandKind.RELEASE, command, nameOf(command, lease));
+        final LeaseEntry lease = leases.findLive(command, logTimeMs);
+        final RequestEntry request =
+                cache.addRequest(client, CachedCommandKind.RELEASE, command, nameOf(command, lease));
         if (lease != null && lease.isHeldBy(client, command.token())) {
             leases.respond(request, LeaseVerdict.RELEASED, lease, logTimeMs);
             leases.end(lease, LeaseEnd.RELEASED, logTimeMs);
@@ -173,13 +178,14 @@ public final class LeaseTable {
      *
      * @param command uses the name and {@code waitRequestId}
      */
-    public void cancelWait(final LeaseCommand command, final long logTimeMs) {
-        final Client client = admit(CommandKind.CANCEL_WAIT, command, logTimeMs);
+    public void cancelWait(final DecodedCommand command, final long logTimeMs) {
+        final ClientEntry client = admit(CachedCommandKind.CANCEL_WAIT, command, logTimeMs);
         if (client == null) {
             return;
         }
-        final Lease lease = leases.findLive(command, logTimeMs);
-        final Request request = cache.addRequest(client, CommandKind.CANCEL_WAIT, command, nameOf(command, lease));
+        final LeaseEntry lease = leases.findLive(command, logTimeMs);
+        final RequestEntry request =
+                cache.addRequest(client, CachedCommandKind.CANCEL_WAIT, command, nameOf(command, lease));
         if (cancellation.run(request, lease, logTimeMs)) {
             leases.respond(request, LeaseVerdict.CANCELLED, null, logTimeMs);
         } else {
@@ -195,13 +201,14 @@ public final class LeaseTable {
      *
      * @param command uses the name and {@code token}
      */
-    public void revoke(final LeaseCommand command, final long logTimeMs) {
-        final Client client = admit(CommandKind.REVOKE, command, logTimeMs);
+    public void revoke(final DecodedCommand command, final long logTimeMs) {
+        final ClientEntry client = admit(CachedCommandKind.REVOKE, command, logTimeMs);
         if (client == null) {
             return;
         }
-        final Lease lease = leases.findLive(command, logTimeMs);
-        final Request request = cache.addRequest(client, CommandKind.REVOKE, command, nameOf(command, lease));
+        final LeaseEntry lease = leases.findLive(command, logTimeMs);
+        final RequestEntry request =
+                cache.addRequest(client, CachedCommandKind.REVOKE, command, nameOf(command, lease));
         if (lease != null && lease.token() == command.token()) {
             leases.revoke(request, lease, logTimeMs);
         } else {
@@ -220,24 +227,24 @@ public final class LeaseTable {
      * @param isProven whether the caller has verified the proof, or trusts the operator
      */
     public void raiseFloor(
-            final CommandKind kind, final LeaseCommand command, final boolean isProven, final long logTimeMs) {
-        final Client client = admit(kind, command, logTimeMs);
+            final CachedCommandKind kind, final DecodedCommand command, final boolean isProven, final long logTimeMs) {
+        final ClientEntry client = admit(kind, command, logTimeMs);
         if (client == null) {
             return;
         }
-        final Request request = cache.addRequest(client, kind, command, names.copy(command));
+        final RequestEntry request = cache.addRequest(client, kind, command, names.copy(command));
         leases.raiseFloor(request, isProven, logTimeMs);
         cache.touch(client, logTimeMs);
     }
 
     /** Reports who holds the named resource, or refuses with {@code BAD_NAME} or {@code NOT_ALLOWED}. Not cached. */
-    public void describe(final LeaseCommand command, final long logTimeMs) {
-        final LeaseVerdict error = Flaws.validateDescribe(command, access);
+    public void describe(final DecodedCommand command, final long logTimeMs) {
+        final LeaseVerdict error = CommandValidator.validateDescribe(command, access);
         if (error != null) {
             refuse(command, error);
             return;
         }
-        final Lease lease = leases.findLive(command, logTimeMs);
+        final LeaseEntry lease = leases.findLive(command, logTimeMs);
         if (lease == null) {
             responses.onDescribed(command, 0, 0, 0, 0, 0);
         } else {
@@ -252,7 +259,7 @@ public final class LeaseTable {
     }
 
     /**
-     * Starts a watch, whose events go to {@link LeaseEvents}. A repeated request refers to the same watch. The refusals
+     * Starts a watch, whose events go to {@link WatchEventSink}. A repeated request refers to the same watch. The refusals
      * are {@code BAD_NAME}, {@code NOT_ALLOWED} (which also ends the principal's existing watch),
      * {@code REQUEST_MISMATCH}, {@code REQUEST_TOO_OLD} (the watch is bound to a newer session) and
      * {@code TOO_MANY_WATCHES}.
@@ -260,8 +267,8 @@ public final class LeaseTable {
      * @param command its name is the prefix to watch, and may be empty
      * @param sessionId the command's session; session IDs increase
      */
-    public void watch(final LeaseCommand command, final long sessionId) {
-        final LeaseVerdict error = Flaws.validateWatch(command, access);
+    public void watch(final DecodedCommand command, final long sessionId) {
+        final LeaseVerdict error = CommandValidator.validateWatch(command, access);
         final LeaseVerdict refusal = error == null ? watches.watch(command, sessionId) : error;
         if (error == LeaseVerdict.NOT_ALLOWED) {
             watches.unwatch(command.clientId(), command.requestId(), command.principal());
@@ -276,7 +283,7 @@ public final class LeaseTable {
      *
      * @param command its {@code waitRequestId} is the watch's request ID
      */
-    public void unwatch(final LeaseCommand command) {
+    public void unwatch(final DecodedCommand command) {
         final long watchRequestId = command.waitRequestId();
         if (watches.unwatch(command.clientId(), watchRequestId, command.principal())) {
             responses.onUnwatched(command.clientId(), command.requestId(), watchRequestId);
@@ -317,7 +324,7 @@ public final class LeaseTable {
      * @return the name after which the next page starts, valid until the next command; null after the last page
      */
     public DirectBuffer list(final LeasePage page, final long logTimeMs, final LeaseVisitor visitor) {
-        return Listing.visit(leases.byName(), page, logTimeMs, visitor);
+        return LeaseLister.visit(leases.byName(), page, logTimeMs, visitor);
     }
 
     /** Returns the number of leases, including expired ones that have not been swept. */
@@ -367,7 +374,7 @@ public final class LeaseTable {
 
     /** Returns whether a principal may use a client ID. If not, the caller refuses with {@code NOT_ALLOWED}. */
     public boolean isOwner(final Principal principal, final long clientId) {
-        final Client client = cache.find(clientId);
+        final ClientEntry client = cache.find(clientId);
         return client == null || client.principal().equals(principal);
     }
 
@@ -375,11 +382,11 @@ public final class LeaseTable {
         return watches;
     }
 
-    AnswerCache cache() {
+    ResponseCache cache() {
         return cache;
     }
 
-    Succession activeLeases() {
+    ActiveLeases activeLeases() {
         return leases;
     }
 
@@ -388,19 +395,19 @@ public final class LeaseTable {
     }
 
     /** Returns the client of a new, valid command. For a refusal or a repeat, it responds and returns null. */
-    private Client admit(final CommandKind kind, final LeaseCommand command, final long logTimeMs) {
-        final LeaseVerdict error = Flaws.validate(kind, command, access);
+    private ClientEntry admit(final CachedCommandKind kind, final DecodedCommand command, final long logTimeMs) {
+        final LeaseVerdict error = CommandValidator.validate(kind, command, access);
         if (error != null) {
             return refuse(command, error);
         }
-        final Client known = cache.find(command.clientId());
+        final ClientEntry known = cache.find(command.clientId());
         if (known == null) {
-            final Client client = cache.admit(command, logTimeMs);
+            final ClientEntry client = cache.admit(command, logTimeMs);
             return client == null
                     ? refuse(command, LeaseVerdict.TOO_MANY_CLIENTS)
                     : Holders.labelled(client, kind, command.label());
         }
-        final Request first = known.find(command.requestId());
+        final RequestEntry first = known.find(command.requestId());
         if (first == null) {
             return known.hasEvicted(command.requestId())
                     ? refuse(command, LeaseVerdict.REQUEST_TOO_OLD)
@@ -418,13 +425,13 @@ public final class LeaseTable {
         return leases.expireOneWait(logTimeMs) || leases.expireOneLease(logTimeMs) || cache.evictOneClient(logTimeMs);
     }
 
-    private Client refuse(final LeaseCommand command, final LeaseVerdict verdict) {
+    private ClientEntry refuse(final DecodedCommand command, final LeaseVerdict verdict) {
         responses.onRefused(command.clientId(), command.requestId(), verdict, 0, 0, LeaseEnd.UNKNOWN);
         return null;
     }
 
     /** Returns the lease's copy of the command's name, or a new copy if there is no lease. */
-    private Name nameOf(final LeaseCommand command, final Lease lease) {
+    private PooledName nameOf(final DecodedCommand command, final LeaseEntry lease) {
         return lease == null ? names.copy(command) : lease.name();
     }
 }

@@ -72,9 +72,9 @@ final class OffHeapFenceTableTest extends FenceTableContract {
     void whereANameFallsDependsOnTheSeed() {
         final UnsafeBuffer name = new UnsafeBuffer("orders".getBytes(StandardCharsets.US_ASCII));
 
-        assertEquals(new NameHash(1).hash(name, 0, 6), new NameHash(1).hash(name, 0, 6));
-        assertNotEquals(new NameHash(1).hash(name, 0, 6), new NameHash(2).hash(name, 0, 6));
-        assertNotEquals(new NameHash(1).hash(name, 0, 6), new NameHash(1L << 63 | 1).hash(name, 0, 6));
+        assertEquals(new NameIndexHash(1).hash(name, 0, 6), new NameIndexHash(1).hash(name, 0, 6));
+        assertNotEquals(new NameIndexHash(1).hash(name, 0, 6), new NameIndexHash(2).hash(name, 0, 6));
+        assertNotEquals(new NameIndexHash(1).hash(name, 0, 6), new NameIndexHash(1L << 63 | 1).hash(name, 0, 6));
     }
 
     @Test

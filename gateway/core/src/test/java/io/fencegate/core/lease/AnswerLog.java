@@ -3,18 +3,18 @@ package io.fencegate.core.lease;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
-import io.fencegate.core.lease.command.LeaseAnswers;
-import io.fencegate.core.lease.command.LeaseCommand;
-import io.fencegate.core.lease.watch.LeaseEvent;
-import io.fencegate.core.lease.watch.LeaseEvents;
+import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.core.lease.watch.Watch;
+import io.fencegate.core.lease.watch.WatchEvent;
+import io.fencegate.core.lease.watch.WatchEventSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
 /** Writes every answer down as a line of text, in the order in which they were said. */
-final class AnswerLog implements LeaseAnswers, LeaseEvents {
+final class AnswerLog implements LeaseResponseSink, WatchEventSink {
     private final List<String> lines = new ArrayList<>();
 
     /** What was said since it was asked last. */
@@ -35,7 +35,7 @@ final class AnswerLog implements LeaseAnswers, LeaseEvents {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    static String describe(final LeaseCommand command) {
+    static String describe(final DecodedCommand command) {
         return text(command.nameBuffer(), command.nameOffset(), command.nameLength())
                 + " client=" + command.clientId() + " request=" + command.requestId()
                 + " token=" + token(command.token()) + " ttl=" + command.ttlMs() + " wait=" + command.waitMs()
@@ -114,7 +114,7 @@ final class AnswerLog implements LeaseAnswers, LeaseEvents {
 
     @Override
     public void onDescribed(
-            final LeaseCommand command,
+            final DecodedCommand command,
             final long holder,
             final long token,
             final long ttlMs,
@@ -152,7 +152,7 @@ final class AnswerLog implements LeaseAnswers, LeaseEvents {
     }
 
     @Override
-    public void onEvent(final Watch watch, final LeaseEvent event) {
+    public void onEvent(final Watch watch, final WatchEvent event) {
         event(
                 watch.clientId(),
                 watch.requestId(),

@@ -3,7 +3,7 @@ package io.fencegate.core.lease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.TokenSequence;
@@ -26,7 +26,7 @@ class CrowdedAnswersTest {
         for (long client = 1; client <= CLIENTS; client++) {
             for (long request = 1; request <= REQUESTS; request++) {
                 table.release(
-                        new LeaseCommand()
+                        new DecodedCommand()
                                 .from(client, request)
                                 .name(name, 0, name.capacity())
                                 .arguments(1, 0, 0),

@@ -3,8 +3,8 @@ package io.fencegate.core.lease;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
@@ -38,7 +38,7 @@ final class LateRepeatTest {
     private final long[] requestIds = new long[CLIENTS + SHARED];
     private final Map<Told, Object> knownWith = new HashMap<>();
     private final Map<Long, Object> lives = new HashMap<>();
-    private LeaseState state = nothing();
+    private LeaseMachineState state = nothing();
     private Random random;
     private long now;
     private int afterForgotten;
@@ -57,7 +57,7 @@ final class LateRepeatTest {
             state.table().sweep(now, Integer.MAX_VALUE);
             lives.keySet().removeIf(client -> state.table().cache().find(client) == null);
             if (random.nextInt(200) == 0) {
-                final LeaseState copy = nothing();
+                final LeaseMachineState copy = nothing();
                 state.visit(copy.restorer());
                 state = copy;
             }
@@ -75,7 +75,7 @@ final class LateRepeatTest {
         final int process = random.nextInt(requestIds.length);
         final long client = process % CLIENTS;
         requestIds[process]++;
-        final CommandKind kind = CommandKind.ofCode(1 + random.nextInt(5));
+        final CachedCommandKind kind = CachedCommandKind.ofCode(1 + random.nextInt(5));
         final Told command = new Told(
                 kind,
                 "r" + random.nextInt(4),
@@ -114,14 +114,14 @@ final class LateRepeatTest {
         }
     }
 
-    private LeaseState nothing() {
+    private LeaseMachineState nothing() {
         final TokenSequence tokens = new TokenSequence();
-        return new LeaseState(new LogClock(), tokens, new LeaseTable(new LiveLimits(LIMITS), tokens, log, log));
+        return new LeaseMachineState(new LogClock(), tokens, new LeaseTable(new LiveLimits(LIMITS), tokens, log, log));
     }
 
     /** A command, to be told again and again. */
     private record Told(
-            CommandKind kind,
+            CachedCommandKind kind,
             String name,
             long client,
             long request,
@@ -131,8 +131,8 @@ final class LateRepeatTest {
             long waitId) {
         void tell(final LeaseTable table, final long now) {
             final UnsafeBuffer bytes = new UnsafeBuffer(name.getBytes(StandardCharsets.UTF_8));
-            final LeaseCommand command =
-                    new LeaseCommand().from(client, request).name(bytes, 0, bytes.capacity());
+            final DecodedCommand command =
+                    new DecodedCommand().from(client, request).name(bytes, 0, bytes.capacity());
             switch (kind) {
                 case ACQUIRE -> table.acquire(command.arguments(0, ttlMs, waitMs), now);
                 case RENEW -> table.renew(command.arguments(token, ttlMs, 0), now);
@@ -149,7 +149,7 @@ final class LateRepeatTest {
 
     /** Who holds what until when, and who waits for it. */
     private record View(Map<String, Held> leases) {
-        static View of(final LeaseState state) {
+        static View of(final LeaseMachineState state) {
             final Map<String, Held> leases = new HashMap<>();
             final List<Held> last = new ArrayList<>();
             state.visit((LeaseStateVisitor) Proxy.newProxyInstance(
@@ -164,7 +164,7 @@ final class LateRepeatTest {
                         } else if (method.getName().equals("onWait")) {
                             last.get(last.size() - 1)
                                     .queue
-                                    .add(AnswerLog.describe((LeaseCommand) told[0]) + " until " + told[1]);
+                                    .add(AnswerLog.describe((DecodedCommand) told[0]) + " until " + told[1]);
                         }
                         return null;
                     }));

@@ -2,8 +2,8 @@ package io.fencegate.core.lease;
 
 import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LeaseVisitor;
 import io.fencegate.core.lease.command.LiveLimits;
@@ -12,24 +12,24 @@ import org.agrona.DirectBuffer;
 
 /** What the lease table and its twin have in common, so that the same stories can be told to both. */
 interface LeaseLaw {
-    void acquire(LeaseCommand command, long logTimeMs);
+    void acquire(DecodedCommand command, long logTimeMs);
 
-    void renew(LeaseCommand command, long logTimeMs);
+    void renew(DecodedCommand command, long logTimeMs);
 
-    void release(LeaseCommand command, long logTimeMs);
+    void release(DecodedCommand command, long logTimeMs);
 
-    void cancelWait(LeaseCommand command, long logTimeMs);
+    void cancelWait(DecodedCommand command, long logTimeMs);
 
-    void revoke(LeaseCommand command, long logTimeMs);
+    void revoke(DecodedCommand command, long logTimeMs);
 
     /** In tests the proof 1 is a gateway's; every other one is none. */
-    void raiseFloor(CommandKind kind, LeaseCommand command, long logTimeMs);
+    void raiseFloor(CachedCommandKind kind, DecodedCommand command, long logTimeMs);
 
-    void describe(LeaseCommand command, long logTimeMs);
+    void describe(DecodedCommand command, long logTimeMs);
 
-    void watch(LeaseCommand command, long sessionId);
+    void watch(DecodedCommand command, long sessionId);
 
-    void unwatch(LeaseCommand command);
+    void unwatch(DecodedCommand command);
 
     void endSession(long sessionId);
 

@@ -11,8 +11,8 @@ import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
@@ -159,7 +159,7 @@ final class LeaseStory {
         if (verb.equals("allow") || verb.equals("forbid")) {
             return change(words[3], verb.equals("allow"), given);
         }
-        final LeaseCommand command = command(words[3].equals("-") ? "" : words[3], given);
+        final DecodedCommand command = command(words[3].equals("-") ? "" : words[3], given);
         if (!law.isOwner(command.principal(), command.clientId())) {
             return List.of(reach(verb + " NOT_ALLOWED of another's client"));
         }
@@ -169,8 +169,8 @@ final class LeaseStory {
             case "release" -> law.release(command, now);
             case "cancelWait" -> law.cancelWait(command, now);
             case "revoke" -> law.revoke(command, now);
-            case "raiseFloor" -> law.raiseFloor(CommandKind.RAISE_FLOOR, command, now);
-            case "setFloor" -> law.raiseFloor(CommandKind.SET_FLOOR, command, now);
+            case "raiseFloor" -> law.raiseFloor(CachedCommandKind.RAISE_FLOOR, command, now);
+            case "setFloor" -> law.raiseFloor(CachedCommandKind.SET_FLOOR, command, now);
             case "describe" -> law.describe(command, now);
             case "watch" -> law.watch(command, number(given, "session"));
             case "unwatch" -> law.unwatch(command.waitRequestId(number(given, "watchRequest")));
@@ -257,9 +257,9 @@ final class LeaseStory {
         return said;
     }
 
-    private LeaseCommand command(final String name, final Map<String, String> given) {
+    private DecodedCommand command(final String name, final Map<String, String> given) {
         final UnsafeBuffer bytes = bytes(name);
-        final LeaseCommand command = new LeaseCommand()
+        final DecodedCommand command = new DecodedCommand()
                 .from(number(given, "client"), number(given, "request"))
                 .by(principal(given))
                 .name(bytes, 0, bytes.capacity());

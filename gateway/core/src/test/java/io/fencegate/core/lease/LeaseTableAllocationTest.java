@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LeaseAnswers;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
+import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.TokenSequence;
-import io.fencegate.core.lease.watch.LeaseEvent;
-import io.fencegate.core.lease.watch.LeaseEvents;
 import io.fencegate.core.lease.watch.Watch;
+import io.fencegate.core.lease.watch.WatchEvent;
+import io.fencegate.core.lease.watch.WatchEventSink;
 import java.lang.management.ManagementFactory;
 import java.util.EnumMap;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class LeaseTableAllocationTest {
     private final Answers answers = new Answers();
     private final TokenSequence tokens = new TokenSequence();
     private final LeaseTable table = new LeaseTable(new LiveLimits(LIMITS), tokens, answers, answers);
-    private final LeaseCommand command = new LeaseCommand();
+    private final DecodedCommand command = new DecodedCommand();
     private final UnsafeBuffer names = new UnsafeBuffer(new byte[256]);
     private long requestId;
     private long clientFirst;
@@ -145,16 +145,16 @@ final class LeaseTableAllocationTest {
     }
 
     /** The next command of a client. */
-    private LeaseCommand on(final int resource, final long clientId) {
+    private DecodedCommand on(final int resource, final long clientId) {
         return command.from(clientId, ++requestId).name(names, resource, nameLength + resource);
     }
 
-    private LeaseCommand again(final long clientId, final long request) {
+    private DecodedCommand again(final long clientId, final long request) {
         return command.from(clientId, request);
     }
 
     /** Counts what is said, and remembers the last token granted. */
-    private static final class Answers implements LeaseAnswers, LeaseEvents {
+    private static final class Answers implements LeaseResponseSink, WatchEventSink {
         private final Map<LeaseVerdict, long[]> counts = new EnumMap<>(LeaseVerdict.class);
         private long token;
         private long events;
@@ -250,7 +250,7 @@ final class LeaseTableAllocationTest {
 
         @Override
         public void onDescribed(
-                final LeaseCommand asked,
+                final DecodedCommand asked,
                 final long holder,
                 final long current,
                 final long ttlMs,
@@ -275,7 +275,7 @@ final class LeaseTableAllocationTest {
         public void onWatching(final Watch watch, final long revision) {}
 
         @Override
-        public void onEvent(final Watch watch, final LeaseEvent event) {
+        public void onEvent(final Watch watch, final WatchEvent event) {
             events++;
         }
 

@@ -10,8 +10,8 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LimitChange;
@@ -35,11 +35,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class LeaseTableDifferentialTest {
     private static final int STEPS = Boolean.getBoolean("tests.full") ? 120_000 : 40_000;
     private static final int LIVES = 20;
-    private static final CommandKind[] KINDS = {
-        CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.ACQUIRE,
-        CommandKind.RENEW, CommandKind.RENEW, CommandKind.RENEW, CommandKind.RELEASE, CommandKind.RELEASE,
-        CommandKind.CANCEL_WAIT, CommandKind.CANCEL_WAIT, CommandKind.REVOKE, CommandKind.RAISE_FLOOR,
-                CommandKind.SET_FLOOR
+    private static final CachedCommandKind[] KINDS = {
+        CachedCommandKind.ACQUIRE, CachedCommandKind.ACQUIRE, CachedCommandKind.ACQUIRE, CachedCommandKind.ACQUIRE,
+                CachedCommandKind.ACQUIRE,
+        CachedCommandKind.RENEW, CachedCommandKind.RENEW, CachedCommandKind.RENEW, CachedCommandKind.RELEASE,
+                CachedCommandKind.RELEASE,
+        CachedCommandKind.CANCEL_WAIT, CachedCommandKind.CANCEL_WAIT, CachedCommandKind.REVOKE,
+                CachedCommandKind.RAISE_FLOOR, CachedCommandKind.SET_FLOOR
     };
     private static final String[] NAMES = {"a", "b", "aa", "orders/1", "é", "\u0001", ""};
     private static final long[] TTLS = {50, 100, 100, 1_000, 1_000, 20_000, 86_400_000, 49, 86_400_001, Long.MIN_VALUE};
@@ -213,8 +215,8 @@ final class LeaseTableDifferentialTest {
 
     private String describe() {
         final UnsafeBuffer name = bytes(NAMES[random.nextInt(5)]);
-        final LeaseCommand command =
-                new LeaseCommand().from(1, 1).by(principal(1)).name(name, 0, name.capacity());
+        final DecodedCommand command =
+                new DecodedCommand().from(1, 1).by(principal(1)).name(name, 0, name.capacity());
         table.describe(command, now);
         twin.describe(command, now);
         return "describe";
@@ -231,12 +233,15 @@ final class LeaseTableDifferentialTest {
             if (dice == 7) {
                 law.endSession(session);
             } else if (dice > 4) {
-                law.unwatch(
-                        new LeaseCommand().from(client, request + 7).by(asking).waitRequestId(request));
+                law.unwatch(new DecodedCommand()
+                        .from(client, request + 7)
+                        .by(asking)
+                        .waitRequestId(request));
             } else {
                 final UnsafeBuffer bytes = bytes(prefix);
                 law.watch(
-                        new LeaseCommand().from(client, request).by(asking).name(bytes, 0, bytes.capacity()), session);
+                        new DecodedCommand().from(client, request).by(asking).name(bytes, 0, bytes.capacity()),
+                        session);
             }
         }
         return "watch dice=" + dice;
@@ -290,7 +295,7 @@ final class LeaseTableDifferentialTest {
 
     private Told command() {
         final int client = random.nextInt(10) == 0 ? 6 : random.nextInt(6);
-        final CommandKind kind = KINDS[random.nextInt(KINDS.length)];
+        final CachedCommandKind kind = KINDS[random.nextInt(KINDS.length)];
         final int skip = random.nextInt(50) == 0 ? 3 : 1;
         requestIds[client] += skip;
         final long clientId = client == 6 && random.nextInt(3) == 0 ? random.nextLong() : client - 2;
@@ -303,8 +308,8 @@ final class LeaseTableDifferentialTest {
                 token(kind, clientId),
                 TTLS[random.nextInt(random.nextInt(10) == 0 ? TTLS.length : 6)],
                 WAITS[random.nextInt(random.nextInt(10) == 0 ? WAITS.length : 7)],
-                kind == CommandKind.CANCEL_WAIT ? waitRequestId(requestIds[client]) : 0,
-                kind == CommandKind.RAISE_FLOOR ? random.nextInt(3) : 0);
+                kind == CachedCommandKind.CANCEL_WAIT ? waitRequestId(requestIds[client]) : 0,
+                kind == CachedCommandKind.RAISE_FLOOR ? random.nextInt(3) : 0);
         if (random.nextInt(30) > 0) { // Else it is told late, if ever: as a repeat of something never heard.
             told.add(command);
             return command;
@@ -319,7 +324,7 @@ final class LeaseTableDifferentialTest {
         return dice == 0 ? random.nextLong() : dice == 1 ? requestId + random.nextInt(2) : requestId - 1 - dice / 3;
     }
 
-    private long token(final CommandKind kind, final long clientId) {
+    private long token(final CachedCommandKind kind, final long clientId) {
         return switch (kind) {
             case ACQUIRE, CANCEL_WAIT -> 0;
             case RAISE_FLOOR, SET_FLOOR -> floor();
@@ -358,7 +363,7 @@ final class LeaseTableDifferentialTest {
     /** A command as it was told, to be told again. */
     private record Told(
             Principal principal,
-            CommandKind kind,
+            CachedCommandKind kind,
             String name,
             long clientId,
             long requestId,
@@ -373,7 +378,7 @@ final class LeaseTableDifferentialTest {
                 return false;
             }
             final UnsafeBuffer borrowed = bytes("xx" + name + "yy");
-            final LeaseCommand command = new LeaseCommand()
+            final DecodedCommand command = new DecodedCommand()
                     .from(clientId, requestId)
                     .by(principal)
                     .arguments(token, ttlMs, waitMs)

@@ -2,7 +2,7 @@ package io.fencegate.core.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LiveLimits;
@@ -30,7 +30,7 @@ final class LeaseTableTest {
     void noValueOfACommandThrowsAndEachGetsOneAnswer() {
         final Random random = new Random(5);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[40]);
-        final LeaseCommand command = new LeaseCommand();
+        final DecodedCommand command = new DecodedCommand();
         final long[] wild = {0, 1, -1, 50, 1_000, Long.MAX_VALUE, Long.MIN_VALUE};
         final int[] bounds = {0, 1, 2, 39, 40, 41, -1, Integer.MAX_VALUE, Integer.MIN_VALUE};
         for (int i = 0; i < 50_000; i++) {
@@ -91,7 +91,7 @@ final class LeaseTableTest {
         }
         for (int i = 0; i < 9; i++) {
             final UnsafeBuffer prefix = new UnsafeBuffer(new byte[0]);
-            table.watch(new LeaseCommand().from(2, i).name(prefix, 0, 0), i);
+            table.watch(new DecodedCommand().from(2, i).name(prefix, 0, 0), i);
         }
         log.take();
 
@@ -159,7 +159,10 @@ final class LeaseTableTest {
             final String name, final long client, final long request, final long ttlMs, final long waitMs) {
         final UnsafeBuffer borrowed = new UnsafeBuffer(name.getBytes(StandardCharsets.UTF_8));
         table.acquire(
-                new LeaseCommand().from(client, request).arguments(0, ttlMs, waitMs).name(borrowed, 0, borrowed.capacity()),
+                new DecodedCommand()
+                        .from(client, request)
+                        .arguments(0, ttlMs, waitMs)
+                        .name(borrowed, 0, borrowed.capacity()),
                 0);
         borrowed.setMemory(0, borrowed.capacity(), (byte) '?');
     }

@@ -7,8 +7,8 @@ import io.fencegate.core.access.Right;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.ResourceName;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LeaseVisitor;
@@ -44,7 +44,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void acquire(final LeaseCommand command, final long logTimeMs) {
+    public void acquire(final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
         final Asked request = admit("acquire", command);
         if (request == null) {
@@ -72,7 +72,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void renew(final LeaseCommand command, final long logTimeMs) {
+    public void renew(final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
         final Asked request = admit("renew", command);
         if (request == null) {
@@ -89,7 +89,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void release(final LeaseCommand command, final long logTimeMs) {
+    public void release(final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
         final Asked request = admit("release", command);
         if (request == null) {
@@ -106,7 +106,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void cancelWait(final LeaseCommand command, final long logTimeMs) {
+    public void cancelWait(final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
         final Asked request = admit("cancelWait", command);
         if (request == null) {
@@ -153,7 +153,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void revoke(final LeaseCommand command, final long logTimeMs) {
+    public void revoke(final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
         final Asked request = admit("revoke", command);
         if (request == null) {
@@ -176,13 +176,13 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void raiseFloor(final CommandKind kind, final LeaseCommand command, final long logTimeMs) {
+    public void raiseFloor(final CachedCommandKind kind, final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
-        final Asked request = admit(kind == CommandKind.SET_FLOOR ? "setFloor" : "raiseFloor", command);
+        final Asked request = admit(kind == CachedCommandKind.SET_FLOOR ? "setFloor" : "raiseFloor", command);
         if (request == null) {
             return;
         }
-        if (kind == CommandKind.RAISE_FLOOR && command.proof() != 1) {
+        if (kind == CachedCommandKind.RAISE_FLOOR && command.proof() != 1) {
             answer(request, LeaseVerdict.BAD_SEAL, null);
         } else {
             final long before = tokens.termOffset();
@@ -198,7 +198,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void describe(final LeaseCommand command, final long logTimeMs) {
+    public void describe(final DecodedCommand command, final long logTimeMs) {
         now = logTimeMs;
         if (!ResourceName.isValid(command.nameBuffer(), command.nameOffset(), command.nameLength())) {
             refuse(command, LeaseVerdict.BAD_NAME);
@@ -220,7 +220,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void watch(final LeaseCommand command, final long sessionId) {
+    public void watch(final DecodedCommand command, final long sessionId) {
         final String prefix = AnswerLog.text(command.nameBuffer(), command.nameOffset(), command.nameLength());
         if (prefix.length() <= 128 && !mayDo(command.principal(), Right.WATCH, prefix)) {
             watches.end(command, command.requestId());
@@ -231,7 +231,7 @@ final class PlainLeaseTable implements LeaseLaw {
     }
 
     @Override
-    public void unwatch(final LeaseCommand command) {
+    public void unwatch(final DecodedCommand command) {
         watches.unwatch(command);
     }
 
@@ -335,7 +335,7 @@ final class PlainLeaseTable implements LeaseLaw {
         return this;
     }
 
-    private Asked admit(final String verb, final LeaseCommand command) {
+    private Asked admit(final String verb, final DecodedCommand command) {
         final LeaseVerdict flaw = flawOf(verb, command);
         if (flaw != null) {
             return refuse(command, flaw);
@@ -390,7 +390,7 @@ final class PlainLeaseTable implements LeaseLaw {
         return request;
     }
 
-    private static LeaseVerdict flawOf(final String verb, final LeaseCommand command) {
+    private static LeaseVerdict flawOf(final String verb, final DecodedCommand command) {
         if (!verb.equals("setFloor")
                 && !ResourceName.isValid(command.nameBuffer(), command.nameOffset(), command.nameLength())) {
             return LeaseVerdict.BAD_NAME;
@@ -408,7 +408,7 @@ final class PlainLeaseTable implements LeaseLaw {
         return null;
     }
 
-    private Asked refuse(final LeaseCommand command, final LeaseVerdict verdict) {
+    private Asked refuse(final DecodedCommand command, final LeaseVerdict verdict) {
         answers.onRefused(command.clientId(), command.requestId(), verdict, 0, 0, LeaseEnd.UNKNOWN);
         return null;
     }

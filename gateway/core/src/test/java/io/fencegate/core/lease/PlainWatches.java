@@ -3,7 +3,7 @@ package io.fencegate.core.lease;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LiveLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ final class PlainWatches {
         this.answers = answers;
     }
 
-    void watch(final LeaseCommand command, final long sessionId) {
+    void watch(final DecodedCommand command, final long sessionId) {
         if (command.nameLength() > 128) {
             refuse(command, LeaseVerdict.BAD_NAME);
             return;
@@ -52,7 +52,7 @@ final class PlainWatches {
         }
     }
 
-    void unwatch(final LeaseCommand command) {
+    void unwatch(final DecodedCommand command) {
         if (end(command, command.waitRequestId())) {
             answers.onUnwatched(command.clientId(), command.requestId(), command.waitRequestId());
         } else {
@@ -61,7 +61,7 @@ final class PlainWatches {
     }
 
     /** Ends a watch of the one who asks; returns false where it is another principal's. */
-    boolean end(final LeaseCommand command, final long watchRequestId) {
+    boolean end(final DecodedCommand command, final long watchRequestId) {
         final Predicate<Watcher> which =
                 watcher -> watcher.client == command.clientId() && watcher.request == watchRequestId;
         if (watchers.stream().filter(which).anyMatch(watcher -> !watcher.principal.equals(command.principal()))) {
@@ -108,7 +108,7 @@ final class PlainWatches {
         watchers.removeIf(which);
     }
 
-    private void refuse(final LeaseCommand command, final LeaseVerdict verdict) {
+    private void refuse(final DecodedCommand command, final LeaseVerdict verdict) {
         answers.onRefused(command.clientId(), command.requestId(), verdict, 0, 0, LeaseEnd.UNKNOWN);
     }
 
@@ -120,7 +120,7 @@ final class PlainWatches {
         private final String prefix;
         private long session;
 
-        Watcher(final LeaseCommand command, final String prefix, final long session) {
+        Watcher(final DecodedCommand command, final String prefix, final long session) {
             client = command.clientId();
             request = command.requestId();
             principal = command.principal();

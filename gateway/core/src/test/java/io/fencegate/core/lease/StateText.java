@@ -5,8 +5,8 @@ import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import org.agrona.DirectBuffer;
 
@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 final class StateText implements LeaseStateVisitor {
     private final StringBuilder text = new StringBuilder();
 
-    static String of(final LeaseState state) {
+    static String of(final LeaseMachineState state) {
         final StateText text = new StateText();
         state.visit(text);
         return text.text.toString();
@@ -41,7 +41,7 @@ final class StateText implements LeaseStateVisitor {
     }
 
     @Override
-    public void onWatch(final long number, final LeaseCommand command, final long sessionId) {
+    public void onWatch(final long number, final DecodedCommand command, final long sessionId) {
         line("watch", number, AnswerLog.describe(command), command.principal(), sessionId);
     }
 
@@ -73,8 +73,8 @@ final class StateText implements LeaseStateVisitor {
 
     @Override
     public void onResponse(
-            final CommandKind kind,
-            final LeaseCommand command,
+            final CachedCommandKind kind,
+            final DecodedCommand command,
             final LeaseVerdict verdict,
             final long holder,
             final long token,
@@ -97,7 +97,7 @@ final class StateText implements LeaseStateVisitor {
     }
 
     @Override
-    public void onWait(final LeaseCommand acquire, final long deadlineMs, final long order) {
+    public void onWait(final DecodedCommand acquire, final long deadlineMs, final long order) {
         line("wait", AnswerLog.describe(acquire), deadlineMs, order);
     }
 

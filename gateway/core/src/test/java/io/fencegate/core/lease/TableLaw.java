@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.core.access.AccessTable;
 import io.fencegate.core.access.Principal;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LeasePage;
 import io.fencegate.core.lease.command.LeaseVisitor;
@@ -18,59 +18,59 @@ import org.agrona.DirectBuffer;
 final class TableLaw implements LeaseLaw {
     private final LeaseLimits limits;
     private final AnswerLog answers;
-    private final LeaseState state;
+    private final LeaseMachineState state;
 
     TableLaw(final LeaseLimits limits, final AnswerLog answers) {
         final TokenSequence tokens = new TokenSequence();
         this.limits = limits;
         this.answers = answers;
-        state = new LeaseState(
+        state = new LeaseMachineState(
                 new LogClock(), tokens, new LeaseTable(new LiveLimits(limits), tokens, answers, answers));
     }
 
     @Override
-    public void acquire(final LeaseCommand command, final long logTimeMs) {
+    public void acquire(final DecodedCommand command, final long logTimeMs) {
         state.table().acquire(command, logTimeMs);
     }
 
     @Override
-    public void renew(final LeaseCommand command, final long logTimeMs) {
+    public void renew(final DecodedCommand command, final long logTimeMs) {
         state.table().renew(command, logTimeMs);
     }
 
     @Override
-    public void release(final LeaseCommand command, final long logTimeMs) {
+    public void release(final DecodedCommand command, final long logTimeMs) {
         state.table().release(command, logTimeMs);
     }
 
     @Override
-    public void cancelWait(final LeaseCommand command, final long logTimeMs) {
+    public void cancelWait(final DecodedCommand command, final long logTimeMs) {
         state.table().cancelWait(command, logTimeMs);
     }
 
     @Override
-    public void revoke(final LeaseCommand command, final long logTimeMs) {
+    public void revoke(final DecodedCommand command, final long logTimeMs) {
         state.table().revoke(command, logTimeMs);
     }
 
     @Override
-    public void raiseFloor(final CommandKind kind, final LeaseCommand command, final long logTimeMs) {
-        final boolean isProven = kind == CommandKind.SET_FLOOR || command.proof() == 1;
+    public void raiseFloor(final CachedCommandKind kind, final DecodedCommand command, final long logTimeMs) {
+        final boolean isProven = kind == CachedCommandKind.SET_FLOOR || command.proof() == 1;
         state.table().raiseFloor(kind, command, isProven, logTimeMs);
     }
 
     @Override
-    public void describe(final LeaseCommand command, final long logTimeMs) {
+    public void describe(final DecodedCommand command, final long logTimeMs) {
         state.table().describe(command, logTimeMs);
     }
 
     @Override
-    public void watch(final LeaseCommand command, final long sessionId) {
+    public void watch(final DecodedCommand command, final long sessionId) {
         state.table().watch(command, sessionId);
     }
 
     @Override
-    public void unwatch(final LeaseCommand command) {
+    public void unwatch(final DecodedCommand command) {
         state.table().unwatch(command);
     }
 

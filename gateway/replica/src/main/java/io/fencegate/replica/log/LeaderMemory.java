@@ -17,7 +17,8 @@ public record LeaderMemory(OffHeapFenceTable fences, UnsafeBuffer records) imple
     /** Allocates a table of the same size as the member's own, and the buffer. The caller must close the result. */
     public static LeaderMemory of(final OffHeapFenceTable committed) {
         return new LeaderMemory(
-                committed.newEmptyCopy(), new UnsafeBuffer(BufferUtil.allocateDirectAligned(RECORDS_LENGTH, Long.BYTES)));
+                committed.newEmptyCopy(),
+                new UnsafeBuffer(BufferUtil.allocateDirectAligned(RECORDS_LENGTH, Long.BYTES)));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.fencegate.replica.state.AckTracker;
 import io.fencegate.replica.state.LeaderRules;
 import io.fencegate.replica.state.ReplicaState;
 import io.fencegate.storage.flow.GatewayRules;
-import io.fencegate.storage.flow.LawParts;
+import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.SessionLimits;
@@ -55,7 +55,8 @@ public final class Leadership {
         this.state = state;
         memory.fences().copyFrom(state.fences());
         batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
-        final LawParts context = new LawParts(memory.fences(), settings.sealer(), batches, acks, true, settings.scope());
+        final RulesContext context =
+                new RulesContext(memory.fences(), settings.sealer(), batches, acks, true, settings.scope());
         rules = new LeaderRules(context, batches, state.fences(), settings.limits(), responses, counters);
         batches.requestBarrier();
     }

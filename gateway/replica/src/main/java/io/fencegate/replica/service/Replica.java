@@ -26,7 +26,7 @@ import org.agrona.concurrent.Agent;
  * <p>Opened and used by the service thread, and closed after that thread has ended.
  */
 final class Replica implements AutoCloseable {
-    private final MemberParts context;
+    private final MemberContext context;
     private final GatewayConfig config;
     private final GatewayAgents agents;
     private final Agent waker;
@@ -36,7 +36,7 @@ final class Replica implements AutoCloseable {
     private MemberJournal memberJournal;
     private ReplicaState state;
 
-    Replica(final MemberParts context) {
+    Replica(final MemberContext context) {
         this.context = context;
         config = context.config();
         agents = new GatewayAgents(config, context.failStop(), context.wakeConsensus());

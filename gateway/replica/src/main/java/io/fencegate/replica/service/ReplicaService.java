@@ -38,12 +38,12 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private static final int CYCLES_PER_BATCH = 16;
 
     private final LogAdapter log = new LogAdapter();
-    private final MemberParts context;
+    private final MemberContext context;
     private final Supplier<Peers> peers;
     private final JournalSeeding.Start start;
     private final Consumer<String> progress;
     private final Replica replica;
-    private final LeaderDuty leader;
+    private final LeaderRole leader;
     private final PeersFile peersFile;
     private Cluster cluster;
     private EventLoopAgent eventLoop;
@@ -65,7 +65,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
      * @param progress receives one-line notices
      */
     public ReplicaService(
-            final MemberParts context,
+            final MemberContext context,
             final Supplier<Peers> peers,
             final JournalSeeding.Start start,
             final Consumer<String> progress) {
@@ -74,7 +74,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         this.start = start;
         this.progress = progress;
         replica = new Replica(context);
-        leader = new LeaderDuty(context, replica, progress);
+        leader = new LeaderRole(context, replica, progress);
         peersFile = new PeersFile(context.config().journal().directory());
     }
 

@@ -2,8 +2,8 @@ package io.fencegate.replica.state;
 
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.storage.flow.GatewayRules;
-import io.fencegate.storage.flow.LawParts;
 import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.session.Answer;
@@ -34,7 +34,7 @@ public final class LeaderRules implements GatewayRules {
      * @param responses sends the responses that are ready
      */
     public LeaderRules(
-            final LawParts context,
+            final RulesContext context,
             final Proposals proposals,
             final FenceTable committed,
             final SessionLimits limits,

@@ -33,7 +33,7 @@ public final class JournalServer implements AutoCloseable {
     private final MemberJournalFiles files;
     private final long clusterId;
     private volatile Donor donor;
-    private volatile Leader leader;
+    private volatile LeaderStatus leader;
     private volatile Partition partition;
 
     /**
@@ -58,7 +58,7 @@ public final class JournalServer implements AutoCloseable {
      * @param ownPartition that the journal belongs to
      * @param leadership of this member; the leader's journal is the best one to copy
      */
-    public void offer(final Donor journal, final Partition ownPartition, final Leader leadership) {
+    public void offer(final Donor journal, final Partition ownPartition, final LeaderStatus leadership) {
         partition = ownPartition;
         leader = leadership;
         donor = journal;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies a journal between members while its files change. */
-class JournalTransferTest implements RecoveryHandler, Leader {
+class JournalTransferTest implements RecoveryHandler, LeaderStatus {
     private static final long CLUSTER_ID = 7;
 
     @Test

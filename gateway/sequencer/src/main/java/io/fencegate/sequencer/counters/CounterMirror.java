@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class CounterMirror {
     private final int memberId;
-    private final List<Cell> mirroredCounters = new ArrayList<>();
+    private final List<MirroredCounter> mirroredCounters = new ArrayList<>();
     private Cluster cluster;
     private Aeron aeron;
 
@@ -43,7 +43,8 @@ public final class CounterMirror {
             if (verdict.isRefusal()) {
                 final String label = "refusals: verdict=" + verdict;
                 final int typeId = SequencerCountersDescriptor.REFUSALS_TYPE_ID;
-                mirroredCounters.add(new Cell(typeId, verdict.code(), label, () -> counters.refusals(verdict)));
+                mirroredCounters.add(
+                        new MirroredCounter(typeId, verdict.code(), label, () -> counters.refusals(verdict)));
             }
         }
         for (final LeaseLimit limit : LeaseLimit.values()) {
@@ -53,8 +54,10 @@ public final class CounterMirror {
         add(SequencerCountersDescriptor.KEYS_REVISION_TYPE_ID, "keys revision", counters::keysRevision);
         add(SequencerCountersDescriptor.FEATURE_LEVEL_TYPE_ID, "feature level", counters::featureLevel);
         final int typeId = SequencerCountersDescriptor.KEY_FINGERPRINT_TYPE_ID;
-        mirroredCounters.add(new Cell(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));
-        mirroredCounters.add(new Cell(typeId, 1, "key fingerprint: older", () -> counters.keyFingerprint(1)));
+        mirroredCounters.add(
+                new MirroredCounter(typeId, 0, "key fingerprint: newest", () -> counters.keyFingerprint(0)));
+        mirroredCounters.add(
+                new MirroredCounter(typeId, 1, "key fingerprint: older", () -> counters.keyFingerprint(1)));
     }
 
     /** Requests the counters from the cluster's media driver, without waiting for them. */
@@ -62,7 +65,7 @@ public final class CounterMirror {
         cluster = startedCluster;
         try {
             aeron = cluster.aeron();
-            for (final Cell mirrored : mirroredCounters) {
+            for (final MirroredCounter mirrored : mirroredCounters) {
                 mirrored.request();
             }
         } catch (final RuntimeException e) {
@@ -80,11 +83,12 @@ public final class CounterMirror {
     }
 
     private void add(final int typeId, final String label, final LongSupplier value) {
-        mirroredCounters.add(new Cell(typeId, 0, label, value));
+        mirroredCounters.add(new MirroredCounter(typeId, 0, label, value));
     }
 
     private void addLimit(final int code, final String name, final LongSupplier value) {
-        mirroredCounters.add(new Cell(SequencerCountersDescriptor.LIMIT_TYPE_ID, code, "limit: name=" + name, value));
+        mirroredCounters.add(
+                new MirroredCounter(SequencerCountersDescriptor.LIMIT_TYPE_ID, code, "limit: name=" + name, value));
     }
 
     private void report(final RuntimeException failure) {
@@ -96,7 +100,7 @@ public final class CounterMirror {
     }
 
     /** One Aeron counter and the source of its value. The counter may be pending, available or closed. */
-    private final class Cell {
+    private final class MirroredCounter {
         private static final long NOT_REQUESTED = Aeron.NULL_VALUE;
 
         private final int typeId;
@@ -107,7 +111,7 @@ public final class CounterMirror {
         private Counter counter;
         private long published;
 
-        Cell(final int typeId, final int code, final String label, final LongSupplier value) {
+        MirroredCounter(final int typeId, final int code, final String label, final LongSupplier value) {
             this.typeId = typeId;
             this.code = code;
             this.label = label;

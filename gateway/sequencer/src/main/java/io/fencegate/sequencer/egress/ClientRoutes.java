@@ -1,8 +1,8 @@
 package io.fencegate.sequencer.egress;
 
 import io.fencegate.core.lease.command.LiveLimits;
-import io.fencegate.core.lease.order.Chain;
 import io.fencegate.core.lease.order.ClientIndex;
+import io.fencegate.core.lease.order.IntrusiveList;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongLongConsumer;
 
@@ -22,8 +22,8 @@ public final class ClientRoutes {
 
     private final LiveLimits limits;
     private final ClientIndex<Route> routes = new ClientIndex<>();
-    private final Long2ObjectHashMap<Chain<Route>> routesBySession = new Long2ObjectHashMap<>();
-    private final Chain<Route> routesFree = new Chain<>();
+    private final Long2ObjectHashMap<IntrusiveList<Route>> routesBySession = new Long2ObjectHashMap<>();
+    private final IntrusiveList<Route> routesFree = new IntrusiveList<>();
 
     /** Creates an empty map. Lowering the client limit later does not remove routes. */
     public ClientRoutes(final LiveLimits limits) {
@@ -52,7 +52,7 @@ public final class ClientRoutes {
 
     /** Removes a closed session's routes. Its clients are unreachable until they send another command. */
     public void onSessionClosed(final long sessionId) {
-        final Chain<Route> ended = routesBySession.remove(sessionId);
+        final IntrusiveList<Route> ended = routesBySession.remove(sessionId);
         if (ended == null) {
             return;
         }
@@ -79,9 +79,9 @@ public final class ClientRoutes {
     }
 
     private void link(final Route route, final long sessionId) {
-        Chain<Route> sessionRoutes = routesBySession.get(sessionId);
+        IntrusiveList<Route> sessionRoutes = routesBySession.get(sessionId);
         if (sessionRoutes == null) {
-            sessionRoutes = new Chain<>();
+            sessionRoutes = new IntrusiveList<>();
             routesBySession.put(sessionId, sessionRoutes);
         }
         route.sessionId = sessionId;
@@ -89,7 +89,7 @@ public final class ClientRoutes {
     }
 
     /** A client's route, linked into its session's list. */
-    private static final class Route extends Chain.Link<Route> {
+    private static final class Route extends IntrusiveList.Link<Route> {
         private long clientId;
         private long sessionId;
     }

@@ -19,9 +19,9 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Sealer;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LiveLimits;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
@@ -78,7 +78,8 @@ public final class EgressPublisher {
     }
 
     /** Sends a {@code Queued} with the waiter's position in the queue, from 1. */
-    public boolean onQueued(final ClientSession session, final long clientId, final long requestId, final int queuePosition) {
+    public boolean onQueued(
+            final ClientSession session, final long clientId, final long requestId, final int queuePosition) {
         queued.wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .requestId(requestId)
                 .clientId(clientId)
@@ -176,7 +177,7 @@ public final class EgressPublisher {
     /** Sends a {@code Described}. The holder and token are 0 if the resource is free. */
     public boolean onDescribed(
             final ClientSession session,
-            final LeaseCommand command,
+            final DecodedCommand command,
             final long holder,
             final long token,
             final long ttlMs,
@@ -229,7 +230,8 @@ public final class EgressPublisher {
     }
 
     /** Sends a {@code Keys} with the fingerprints of the live seal keys. */
-    public boolean onKeys(final ClientSession session, final long clientId, final long requestId, final LiveKeys keys) {
+    public boolean onKeys(
+            final ClientSession session, final long clientId, final long requestId, final SealKeyState keys) {
         final List<Long> live = keys.fingerprints();
         liveKeys.wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .requestId(requestId)

@@ -4,8 +4,8 @@ import io.aeron.cluster.service.ClientSession;
 import io.fencegate.codecs.wire.LeaseEventEncoder;
 import io.fencegate.codecs.wire.WatchDroppedEncoder;
 import io.fencegate.codecs.wire.WatchingEncoder;
-import io.fencegate.core.lease.watch.LeaseEvent;
 import io.fencegate.core.lease.watch.Watch;
+import io.fencegate.core.lease.watch.WatchEvent;
 
 /**
  * Encodes watch messages and offers them to a watcher's session without blocking. Each method returns false if the
@@ -29,7 +29,7 @@ public final class EventPublisher {
     }
 
     /** Sends a {@code LeaseEvent}. */
-    public boolean onEvent(final ClientSession session, final Watch watch, final LeaseEvent event) {
+    public boolean onEvent(final ClientSession session, final Watch watch, final WatchEvent event) {
         leaseEvent
                 .wrapAndApplyHeader(out.buffer(), 0, out.header())
                 .watchRequestId(watch.requestId())

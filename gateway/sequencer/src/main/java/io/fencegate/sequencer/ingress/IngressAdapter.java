@@ -23,10 +23,10 @@ import io.fencegate.codecs.wire.UnwatchDecoder;
 import io.fencegate.codecs.wire.WatchDecoder;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.SealKey.Action;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
-import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LimitChange;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import java.nio.ByteOrder;
 import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
@@ -67,8 +67,8 @@ public final class IngressAdapter {
     private final ChangeLimitsDecoder changeLimits = new ChangeLimitsDecoder();
     private final DescribeLimitsDecoder describeLimits = new DescribeLimitsDecoder();
     private final IdentifyDecoder identify = new IdentifyDecoder();
-    private final LeaseCommand command = new LeaseCommand();
-    private final AccessAdapter access = new AccessAdapter(header);
+    private final DecodedCommand command = new DecodedCommand();
+    private final AccessCommandAdapter access = new AccessCommandAdapter(header);
 
     /** Creates an adapter that accepts every wire version that this release knows. */
     public IngressAdapter(final LeaseCommandHandler handler) {
@@ -239,7 +239,7 @@ public final class IngressAdapter {
             handler.onMalformed(changeKey.clientId(), changeKey.requestId());
             return;
         }
-        handler.onChangeKey(new KeyChange(
+        handler.onChangeKey(new ChangeKeyCommand(
                 changeKey.clientId(),
                 changeKey.requestId(),
                 action,

@@ -1,10 +1,10 @@
 package io.fencegate.sequencer.ingress;
 
 import io.fencegate.core.access.AccessChange;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
-import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LimitChange;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import org.agrona.DirectBuffer;
 
 /**
@@ -15,31 +15,31 @@ import org.agrona.DirectBuffer;
  */
 public interface LeaseCommandHandler {
     /** Requests a lease. The command has a TTL and a wait time. */
-    void onAcquire(LeaseCommand command);
+    void onAcquire(DecodedCommand command);
 
     /** Extends a lease. The command has a token and a TTL. */
-    void onRenew(LeaseCommand command);
+    void onRenew(DecodedCommand command);
 
     /** Ends the client's own lease. The command has a token. */
-    void onRelease(LeaseCommand command);
+    void onRelease(DecodedCommand command);
 
     /** Cancels a wait. The command has the request ID of the acquire. */
-    void onCancelWait(LeaseCommand command);
+    void onCancelWait(DecodedCommand command);
 
     /** Ends a lease on an operator's behalf. The command has a token. */
-    void onRevoke(LeaseCommand command);
+    void onRevoke(DecodedCommand command);
 
     /**
      * Raises the token floor above the command's token. A client also gives a name, a proven client ID and a gateway's
      * proof that the token was issued. An operator gives none of these.
      */
-    void onRaiseFloor(LeaseCommand command);
+    void onRaiseFloor(DecodedCommand command);
 
     /** Requests a resource's holder. The command has only a name. */
-    void onDescribe(LeaseCommand command);
+    void onDescribe(DecodedCommand command);
 
     /** Subscribes to lease events. The command's name is a prefix. */
-    void onWatch(LeaseCommand command);
+    void onWatch(DecodedCommand command);
 
     /** Ends the watch that {@code watchRequestId} identifies. */
     void onUnwatch(long clientId, long requestId, long watchRequestId);
@@ -61,7 +61,7 @@ public interface LeaseCommandHandler {
             int afterLength);
 
     /** Adds or retires a seal key on an operator's behalf. */
-    void onChangeKey(KeyChange change);
+    void onChangeKey(ChangeKeyCommand change);
 
     /** Requests the fingerprints of the live keys. */
     void onDescribeKeys(long clientId, long requestId);

@@ -9,18 +9,18 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.Holders;
-import io.fencegate.core.lease.LeaseState;
+import io.fencegate.core.lease.LeaseMachineState;
 import io.fencegate.core.lease.LeaseTable;
 import io.fencegate.core.lease.command.Label;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
-import io.fencegate.sequencer.charter.Charter;
-import io.fencegate.sequencer.charter.FeatureLevel;
-import io.fencegate.sequencer.charter.Founding;
-import io.fencegate.sequencer.charter.FoundingTimer;
-import io.fencegate.sequencer.charter.KeyKeeper;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.bootstrap.BootstrapTimer;
+import io.fencegate.sequencer.bootstrap.BootstrapTracker;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
+import io.fencegate.sequencer.bootstrap.SealKeyTracker;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.ClientRoutes;
@@ -48,25 +48,25 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     static final int WORK_PER_TICK = 1000;
 
     private final SequencerCounters counters;
-    private final Founding bootstrap;
-    private final KeyKeeper keys;
+    private final BootstrapTracker bootstrap;
+    private final SealKeyTracker keys;
     private final FeatureLevel features;
     private final TickTimer timer;
     private final ClientRoutes routes;
-    private final AnswerRouter responses;
+    private final ResponseRouter responses;
     private final WatchRouter watches;
     private final CounterMirror mirror;
     private final LogClock clock = new LogClock();
     private final TokenSequence tokens = new TokenSequence();
     private final LeaseTable table;
-    private final LeaseFlow processor;
+    private final CommandProcessor processor;
     private final SessionPrincipals principals = new SessionPrincipals();
     private final SessionLabels labels = new SessionLabels();
     private final IngressAdapter ingress;
     private Cluster cluster;
     private boolean isLeader;
     private Consumer<String> notices = notice -> {};
-    private LiveKeys restoredKeys = LiveKeys.NONE;
+    private SealKeyState restoredKeys = SealKeyState.NONE;
     private boolean restoredBootstrapped;
     private long restoredDigest;
     private int restoredFeatureLevel = FeatureLevel.INITIAL;
@@ -79,25 +79,25 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
      * @param mirror publishes the counters to other processes
      */
     public SequencerService(
-            final Charter bootstrapConfig,
+            final BootstrapConfig bootstrapConfig,
             final SealKey.Source keyFile,
             final SequencerCounters counters,
             final CounterMirror mirror) {
         this.counters = counters;
         this.mirror = mirror;
-        bootstrap = new Founding(bootstrapConfig, counters);
-        keys = new KeyKeeper(keyFile, counters);
+        bootstrap = new BootstrapTracker(bootstrapConfig, counters);
+        keys = new SealKeyTracker(keyFile, counters);
         features = new FeatureLevel(counters);
         timer = new TickTimer(bootstrapConfig.tickMs());
         final LiveLimits limits = new LiveLimits(bootstrapConfig.limits());
         routes = new ClientRoutes(limits);
         final EgressPublisher egress = new EgressPublisher(keys.sealer());
         final IdentityRouter identities = new IdentityRouter(labels, this::holders);
-        responses = new AnswerRouter(routes, egress, identities, counters);
+        responses = new ResponseRouter(routes, egress, identities, counters);
         watches = new WatchRouter(new EventPublisher(), identities, counters);
         table = new LeaseTable(limits, tokens, responses, watches, this::isConnected);
-        final AccessFlow access = new AccessFlow(table.access(), responses, watches);
-        processor = new LeaseFlow(table, access, responses, bootstrap, keys, labels, identities);
+        final AccessProcessor access = new AccessProcessor(table.access(), responses, watches);
+        processor = new CommandProcessor(table, access, responses, bootstrap, keys, labels, identities);
         ingress = new IngressAdapter(processor, features::wireVersion);
     }
 
@@ -159,10 +159,10 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     @Override
     public void onTimerEvent(final long correlationId, final long timestamp) {
         final long logTimeMs = advance(timestamp);
-        final FoundingTimer proposal = FoundingTimer.of(correlationId);
-        if (proposal == FoundingTimer.CONFIG) {
+        final BootstrapTimer proposal = BootstrapTimer.of(correlationId);
+        if (proposal == BootstrapTimer.CONFIG) {
             bootstrap.onFired(cluster, correlationId);
-        } else if (proposal == FoundingTimer.KEY) {
+        } else if (proposal == BootstrapTimer.KEY) {
             keys.onFired(cluster, correlationId);
         } else if (FeatureLevel.isTimer(correlationId)) {
             features.onFired(cluster, correlationId);
@@ -213,7 +213,7 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
     }
 
     @Override
-    public void onKeys(final LiveKeys snapshotKeys) {
+    public void onKeys(final SealKeyState snapshotKeys) {
         restoredKeys = snapshotKeys;
     }
 
@@ -321,8 +321,8 @@ public final class SequencerService implements ClusteredService, SnapshotHandler
         return table.holders();
     }
 
-    private LeaseState state() {
-        return new LeaseState(clock, tokens, table);
+    private LeaseMachineState state() {
+        return new LeaseMachineState(clock, tokens, table);
     }
 
     /**

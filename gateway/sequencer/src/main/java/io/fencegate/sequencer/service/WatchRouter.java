@@ -3,9 +3,9 @@ package io.fencegate.sequencer.service;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.fencegate.core.lease.LeaseTable;
-import io.fencegate.core.lease.watch.LeaseEvent;
-import io.fencegate.core.lease.watch.LeaseEvents;
 import io.fencegate.core.lease.watch.Watch;
+import io.fencegate.core.lease.watch.WatchEvent;
+import io.fencegate.core.lease.watch.WatchEventSink;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.egress.EventPublisher;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * <p>This state is local to the node, is not in snapshots and does not affect replicated state. Runs on the service
  * thread.
  */
-final class WatchRouter implements LeaseEvents {
+final class WatchRouter implements WatchEventSink {
     /** The delivery state of a watch. */
     private enum State {
         /** Every event since the watch started has been sent. */
@@ -34,7 +34,7 @@ final class WatchRouter implements LeaseEvents {
     private final EventPublisher egress;
     private final IdentityRouter identities;
     private final SequencerCounters counters;
-    private final Long2ObjectHashMap<Feed> deliveries = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Delivery> deliveries = new Long2ObjectHashMap<>();
     private final Consumer<Watch> gapReporter = this::reportGap;
     private Cluster cluster;
 
@@ -65,7 +65,7 @@ final class WatchRouter implements LeaseEvents {
 
     @Override
     public void onWatching(final Watch watch, final long revision) {
-        final Feed delivery = deliveryOf(watch);
+        final Delivery delivery = deliveryOf(watch);
         final boolean isSent = egress.onWatching(sessionOf(watch), watch, revision);
         delivery.state = isSent ? State.LIVE : State.GAP_PENDING;
         delivery.revision = revision;
@@ -73,8 +73,8 @@ final class WatchRouter implements LeaseEvents {
     }
 
     @Override
-    public void onEvent(final Watch watch, final LeaseEvent event) {
-        final Feed delivery = deliveryOf(watch);
+    public void onEvent(final Watch watch, final WatchEvent event) {
+        final Delivery delivery = deliveryOf(watch);
         if (delivery.state != State.LIVE) {
             reportGap(watch, delivery);
         } else if (send(sessionOf(watch), watch, event)) {
@@ -90,7 +90,7 @@ final class WatchRouter implements LeaseEvents {
         deliveries.remove(watch.number());
     }
 
-    private boolean send(final ClientSession session, final Watch watch, final LeaseEvent event) {
+    private boolean send(final ClientSession session, final Watch watch, final WatchEvent event) {
         return identities.sendIdentity(session, event.holder(), event.token()) && egress.onEvent(session, watch, event);
     }
 
@@ -98,7 +98,7 @@ final class WatchRouter implements LeaseEvents {
         reportGap(watch, deliveryOf(watch));
     }
 
-    private void reportGap(final Watch watch, final Feed delivery) {
+    private void reportGap(final Watch watch, final Delivery delivery) {
         if (delivery.state == State.GAP_PENDING && egress.onWatchDropped(sessionOf(watch), watch, delivery.revision)) {
             delivery.state = State.GAP_REPORTED;
         }
@@ -108,17 +108,17 @@ final class WatchRouter implements LeaseEvents {
         return cluster.getClientSession(watch.sessionId());
     }
 
-    private Feed deliveryOf(final Watch watch) {
-        Feed delivery = deliveries.get(watch.number());
+    private Delivery deliveryOf(final Watch watch) {
+        Delivery delivery = deliveries.get(watch.number());
         if (delivery == null) {
-            delivery = new Feed();
+            delivery = new Delivery();
             deliveries.put(watch.number(), delivery);
         }
         return delivery;
     }
 
     /** A watch's delivery state and the last revision sent. A watch that this node has no record of has a gap. */
-    private static final class Feed {
+    private static final class Delivery {
         private State state = State.GAP_PENDING;
         private long revision;
     }

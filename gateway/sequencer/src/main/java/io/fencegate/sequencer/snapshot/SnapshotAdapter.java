@@ -27,12 +27,12 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.lease.LeaseStateVisitor;
-import io.fencegate.core.lease.command.CommandKind;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
-import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.KeyChange;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -59,7 +59,7 @@ public final class SnapshotAdapter {
 
     private final SnapshotHandler handler;
     private final LeaseStateVisitor state;
-    private final SnapshotTally checksum = new SnapshotTally(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
+    private final SnapshotChecksum checksum = new SnapshotChecksum(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SnapshotClientDecoder client = new SnapshotClientDecoder();
     private final SnapshotAnswerDecoder response = new SnapshotAnswerDecoder();
@@ -71,7 +71,7 @@ public final class SnapshotAdapter {
     private final SnapshotClientLabelDecoder clientLabel = new SnapshotClientLabelDecoder();
     private final SnapshotSessionLabelDecoder sessionLabel = new SnapshotSessionLabelDecoder();
     private final AccessRecords access = new AccessRecords();
-    private final LeaseCommand command = new LeaseCommand();
+    private final DecodedCommand command = new DecodedCommand();
     private long clientIdLast;
     private int templateIdLast = NONE;
 
@@ -176,16 +176,16 @@ public final class SnapshotAdapter {
                 new SnapshotKeysDecoder().wrap(buffer, block, header.blockLength(), header.version());
         final List<Long> live = List.of(keys.newest(), keys.older()).subList(0, keys.live());
         final Action action = Action.ofCode(keys.lastAction());
-        final KeyChange last = action == null
+        final ChangeKeyCommand last = action == null
                 ? null
-                : new KeyChange(
+                : new ChangeKeyCommand(
                         keys.lastClientId(),
                         keys.lastRequestId(),
                         action,
                         keys.lastFingerprint(),
                         keys.lastRevision(),
                         0);
-        handler.onKeys(new LiveKeys(keys.revision(), live, keys.retirementPosition(), last));
+        handler.onKeys(new SealKeyState(keys.revision(), live, keys.retirementPosition(), last));
     }
 
     private void onClock(final DirectBuffer buffer, final int block, final int end) {
@@ -252,7 +252,7 @@ public final class SnapshotAdapter {
                 .proven(response.provenClientId(), response.proof())
                 .name(buffer, nameOffset, end - nameOffset);
         state.onResponse(
-                CommandKind.ofCode(response.kind()),
+                CachedCommandKind.ofCode(response.kind()),
                 command,
                 LeaseVerdict.ofCode(response.verdict()),
                 response.answerHolder(),

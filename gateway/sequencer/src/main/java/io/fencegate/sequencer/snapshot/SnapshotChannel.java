@@ -23,7 +23,7 @@ public final class SnapshotChannel {
      * @param idleStrategy the cluster's idle strategy
      */
     public static RecordSink sink(final ExclusivePublication publication, final IdleStrategy idleStrategy) {
-        final Breath keepAlive = new Breath(idleStrategy);
+        final KeepAlive keepAlive = new KeepAlive(idleStrategy);
         return (buffer, offset, length) -> {
             keepAlive.onRecords(1);
             idleStrategy.reset();
@@ -57,7 +57,7 @@ public final class SnapshotChannel {
                 failure[0] = e;
             }
         };
-        final Breath keepAlive = new Breath(idleStrategy);
+        final KeepAlive keepAlive = new KeepAlive(idleStrategy);
         idleStrategy.reset();
         while (!adapter.isComplete()) {
             final int fragments = image.poll(handler, FRAGMENT_LIMIT);

@@ -1,7 +1,7 @@
 package io.fencegate.sequencer.snapshot;
 
 import io.fencegate.core.lease.command.Label;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
 
 /**
  * Receives the parts of a snapshot other than the lease table's state.
@@ -22,7 +22,7 @@ public interface SnapshotHandler {
     void onBootstrap(boolean isBootstrapped, long digest);
 
     /** Receives the live seal keys. */
-    void onKeys(LiveKeys keys);
+    void onKeys(SealKeyState keys);
 
     /** Receives a client's route to its cluster session. */
     void onRoute(long clientId, long sessionId);

@@ -29,12 +29,12 @@ import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.LeaseStateVisitor;
-import io.fencegate.core.lease.command.CommandKind;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.Label;
-import io.fencegate.core.lease.command.LeaseCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.KeyChange;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -48,7 +48,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SnapshotPublisher implements LeaseStateVisitor {
     private final RecordSink sink;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
-    private final SnapshotTally checksum = new SnapshotTally(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
+    private final SnapshotChecksum checksum = new SnapshotChecksum(WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SnapshotClientEncoder client = new SnapshotClientEncoder();
     private final SnapshotAnswerEncoder response = new SnapshotAnswerEncoder();
@@ -99,9 +99,9 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     }
 
     /** Writes the third record: the live seal keys. */
-    public void keys(final LiveKeys keys) {
+    public void keys(final SealKeyState keys) {
         final List<Long> live = keys.fingerprints();
-        final KeyChange last = keys.last();
+        final ChangeKeyCommand last = keys.last();
         final SnapshotKeysEncoder encoder = new SnapshotKeysEncoder()
                 .wrapAndApplyHeader(buffer, 0, header)
                 .revision(keys.revision())
@@ -194,8 +194,8 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
 
     @Override
     public void onResponse(
-            final CommandKind kind,
-            final LeaseCommand command,
+            final CachedCommandKind kind,
+            final DecodedCommand command,
             final LeaseVerdict verdict,
             final long holder,
             final long token,
@@ -240,7 +240,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     }
 
     @Override
-    public void onWait(final LeaseCommand acquire, final long deadlineMs, final long order) {
+    public void onWait(final DecodedCommand acquire, final long deadlineMs, final long order) {
         wait.wrapAndApplyHeader(buffer, 0, header)
                 .clientId(acquire.clientId())
                 .requestId(acquire.requestId())
@@ -253,7 +253,7 @@ public final class SnapshotPublisher implements LeaseStateVisitor {
     }
 
     @Override
-    public void onWatch(final long number, final LeaseCommand command, final long sessionId) {
+    public void onWatch(final long number, final DecodedCommand command, final long sessionId) {
         onPrincipal(command.principal());
         watch.wrapAndApplyHeader(buffer, 0, header)
                 .number(number)

@@ -8,10 +8,10 @@ import io.fencegate.core.access.AccessChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.SealKey.Action;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.sequencer.WireCommands;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,8 +157,8 @@ class IngressAdapterTest {
 
         assertEquals(
                 List.of(
-                        new KeyChange(7, 8, Action.ADD, 9, 10, 11).toString(),
-                        new KeyChange(7, 8, Action.RETIRE, 9, 10, 11).toString(),
+                        new ChangeKeyCommand(7, 8, Action.ADD, 9, 10, 11).toString(),
+                        new ChangeKeyCommand(7, 8, Action.RETIRE, 9, 10, 11).toString(),
                         "describeKeys client=7 request=8",
                         "malformed client=7 request=8",
                         "malformed client=7 request=8",
@@ -280,7 +280,7 @@ class IngressAdapterTest {
     }
 
     private int changeKey(final Action action) {
-        return wire.changeKey(new KeyChange(7, 8, action, 9, 10, 11));
+        return wire.changeKey(new ChangeKeyCommand(7, 8, action, 9, 10, 11));
     }
 
     private int unwatch() {
@@ -318,42 +318,42 @@ class IngressAdapterTest {
     /** Reads every byte that it is given, so that a length beyond the buffer shows. */
     private final class Recorder implements LeaseCommandHandler {
         @Override
-        public void onAcquire(final LeaseCommand command) {
+        public void onAcquire(final DecodedCommand command) {
             add("acquire", command);
         }
 
         @Override
-        public void onRenew(final LeaseCommand command) {
+        public void onRenew(final DecodedCommand command) {
             add("renew", command);
         }
 
         @Override
-        public void onRelease(final LeaseCommand command) {
+        public void onRelease(final DecodedCommand command) {
             add("release", command);
         }
 
         @Override
-        public void onCancelWait(final LeaseCommand command) {
+        public void onCancelWait(final DecodedCommand command) {
             add("cancelWait", command);
         }
 
         @Override
-        public void onRevoke(final LeaseCommand command) {
+        public void onRevoke(final DecodedCommand command) {
             add("revoke", command);
         }
 
         @Override
-        public void onRaiseFloor(final LeaseCommand command) {
+        public void onRaiseFloor(final DecodedCommand command) {
             add("raiseFloor proven=" + command.provenClientId() + " proof=" + command.proof(), command);
         }
 
         @Override
-        public void onDescribe(final LeaseCommand command) {
+        public void onDescribe(final DecodedCommand command) {
             add("describe", command);
         }
 
         @Override
-        public void onWatch(final LeaseCommand command) {
+        public void onWatch(final DecodedCommand command) {
             add("watch", command);
         }
 
@@ -382,7 +382,7 @@ class IngressAdapterTest {
         }
 
         @Override
-        public void onChangeKey(final KeyChange change) {
+        public void onChangeKey(final ChangeKeyCommand change) {
             calls.add(change.toString());
         }
 
@@ -411,7 +411,7 @@ class IngressAdapterTest {
             calls.add("malformed client=" + clientId + " request=" + requestId);
         }
 
-        private void add(final String kind, final LeaseCommand command) {
+        private void add(final String kind, final DecodedCommand command) {
             calls.add(kind + " client=" + command.clientId() + " request=" + command.requestId() + " token="
                     + command.token() + " ttl=" + command.ttlMs() + " wait=" + command.waitMs() + " waitRequest="
                     + command.waitRequestId() + " name="

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Token;
-import io.fencegate.sequencer.charter.FeatureLevel;
-import io.fencegate.sequencer.charter.UnfitNodeException;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,7 @@ class FeatureLevelTest {
         final int newer = FeatureLevel.SUPPORTED + 1;
         final ServiceRig rig = queued();
 
-        final String message = assertThrows(UnfitNodeException.class, () -> rig.fire(LEVEL_TIMER + newer, 1000))
+        final String message = assertThrows(IncompatibleNodeException.class, () -> rig.fire(LEVEL_TIMER + newer, 1000))
                 .getMessage();
         assertTrue(message.contains("featureLevel=" + newer) && message.contains("upgrade this node"), message);
     }

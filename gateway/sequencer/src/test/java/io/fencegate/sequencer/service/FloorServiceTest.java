@@ -7,7 +7,7 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.core.grant.Token;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,10 +151,10 @@ class FloorServiceTest {
         return rig;
     }
 
-    private static KeyChange change(
+    private static ChangeKeyCommand change(
             final SealKey.Action action, final SealKey key, final SealKey by, final long revision) {
         final long mac = Sealer.of(by).change(action, key.fingerprint(), revision);
-        return new KeyChange(9, 100 + revision, action, key.fingerprint(), revision, mac);
+        return new ChangeKeyCommand(9, 100 + revision, action, key.fingerprint(), revision, mac);
     }
 
     private static long proof(final SealKey key) {

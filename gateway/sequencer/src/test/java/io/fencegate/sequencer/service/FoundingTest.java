@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.Charter;
-import io.fencegate.sequencer.charter.UnfitNodeException;
-import io.fencegate.sequencer.charter.UnfitNodeException.Difference;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FoundingTest {
     private static final long ANN = 7;
     private static final LeaseLimits OTHERS = new LeaseLimits(101, 10, 50, 20, 5, 4, 8, 60_000);
-    private static final Charter OURS = new Charter(1, ServiceRig.TICK_MS, ServiceRig.LIMITS);
+    private static final BootstrapConfig OURS = new BootstrapConfig(1, ServiceRig.TICK_MS, ServiceRig.LIMITS);
 
     @Test
     void aNewClusterSchedulesOneTimerThatBearsItsCharter() {
@@ -73,11 +73,12 @@ class FoundingTest {
     @Test
     void aNodeOfOtherLimitsStopsWhereTheLogIsFounded() {
         final ServiceRig rig = unfounded();
-        final long others = timerOf(new Charter(1, ServiceRig.TICK_MS, OTHERS));
+        final long others = timerOf(new BootstrapConfig(1, ServiceRig.TICK_MS, OTHERS));
 
-        final UnfitNodeException stopped = assertThrows(UnfitNodeException.class, () -> rig.fire(others, 1001));
+        final IncompatibleNodeException stopped =
+                assertThrows(IncompatibleNodeException.class, () -> rig.fire(others, 1001));
 
-        assertEquals(Difference.CONFIGURATION, stopped.mismatch());
+        assertEquals(Mismatch.CONFIGURATION, stopped.mismatch());
         assertTrue(
                 stopped.getMessage()
                         .startsWith("this node's settings differ from the cluster's bootstrap configuration: members=1"
@@ -95,7 +96,7 @@ class FoundingTest {
         final List<byte[]> before = rig.snapshot();
 
         rig.fire(timerOf(OURS), 1002);
-        rig.fire(timerOf(new Charter(1, ServiceRig.TICK_MS, OTHERS)), 1002);
+        rig.fire(timerOf(new BootstrapConfig(1, ServiceRig.TICK_MS, OTHERS)), 1002);
 
         assertEquals(2, rig.counters.foundingsIgnored());
         assertArrayEquals(recordsOfState(before), recordsOfState(rig.snapshot()));
@@ -122,35 +123,37 @@ class FoundingTest {
         rig.fire(timerOf(OURS), 1001);
         final List<byte[]> snapshot = rig.snapshot();
 
-        final UnfitNodeException stopped = assertThrows(
-                UnfitNodeException.class,
-                () -> new ServiceRig(1, new Charter(1, 200, ServiceRig.LIMITS)).startFrom(snapshot, rig.logPosition()));
+        final IncompatibleNodeException stopped = assertThrows(
+                IncompatibleNodeException.class,
+                () -> new ServiceRig(1, new BootstrapConfig(1, 200, ServiceRig.LIMITS))
+                        .startFrom(snapshot, rig.logPosition()));
 
-        assertEquals(Difference.CONFIGURATION, stopped.mismatch());
+        assertEquals(Mismatch.CONFIGURATION, stopped.mismatch());
         assertTrue(stopped.getMessage().contains("tickMs=200"), stopped::getMessage);
     }
 
     @Test
     void everyValueOfACharterDecides() {
         final long ours = OURS.digest();
-        assertEquals(ours, new Charter(1, ServiceRig.TICK_MS, ServiceRig.LIMITS).digest());
+        assertEquals(ours, new BootstrapConfig(1, ServiceRig.TICK_MS, ServiceRig.LIMITS).digest());
         assertEquals(0, ours >>> 62);
-        final List<Charter> others = List.of(
-                new Charter(3, 100, ServiceRig.LIMITS),
-                new Charter(1, 101, ServiceRig.LIMITS),
-                new Charter(1, 100, new LeaseLimits(101, 10, 50, 20, 5, 4, 8, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 11, 50, 20, 5, 4, 8, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 10, 51, 20, 5, 4, 8, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 10, 50, 21, 5, 4, 8, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 10, 50, 20, 6, 4, 8, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 10, 50, 20, 5, 5, 8, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 10, 50, 20, 5, 4, 9, 60_000)),
-                new Charter(1, 100, new LeaseLimits(100, 10, 50, 20, 5, 4, 8, 60_001)));
-        for (final Charter other : others) {
+        final List<BootstrapConfig> others = List.of(
+                new BootstrapConfig(3, 100, ServiceRig.LIMITS),
+                new BootstrapConfig(1, 101, ServiceRig.LIMITS),
+                new BootstrapConfig(1, 100, new LeaseLimits(101, 10, 50, 20, 5, 4, 8, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 11, 50, 20, 5, 4, 8, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 51, 20, 5, 4, 8, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 50, 21, 5, 4, 8, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 50, 20, 6, 4, 8, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 50, 20, 5, 5, 8, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 50, 20, 5, 4, 9, 60_000)),
+                new BootstrapConfig(1, 100, new LeaseLimits(100, 10, 50, 20, 5, 4, 8, 60_001)));
+        for (final BootstrapConfig other : others) {
             assertNotEquals(ours, other.digest(), other::toString);
         }
         assertEquals(
-                others.size(), others.stream().map(Charter::digest).distinct().count());
+                others.size(),
+                others.stream().map(BootstrapConfig::digest).distinct().count());
     }
 
     private static ServiceRig unfounded() {
@@ -160,7 +163,7 @@ class FoundingTest {
         return rig;
     }
 
-    private static long timerOf(final Charter charter) {
+    private static long timerOf(final BootstrapConfig charter) {
         return Long.MIN_VALUE | 1L << 62 | charter.digest();
     }
 

@@ -14,7 +14,7 @@ import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LimitChange;
 import io.fencegate.sequencer.WireCommands;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -158,7 +158,8 @@ class FuzzedServiceTest {
             case 9 -> {
                 nameLength = 0;
                 final Action action = random.nextBoolean() ? Action.ADD : Action.RETIRE;
-                yield commands.changeKey(new KeyChange(client, request, action, token, random.nextInt(2), number()));
+                yield commands.changeKey(
+                        new ChangeKeyCommand(client, request, action, token, random.nextInt(2), number()));
             }
             case 10 -> commands.raiseFloor(client, request, token, client + 1, number(), name);
             case 11 -> {

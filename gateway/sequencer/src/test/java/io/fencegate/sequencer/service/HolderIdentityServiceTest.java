@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fencegate.core.grant.Token;
-import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,9 +10,9 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.grant.SealKey.Action;
 import io.fencegate.core.grant.Sealer;
-import io.fencegate.sequencer.charter.KeyChange;
-import io.fencegate.sequencer.charter.UnfitNodeException;
-import io.fencegate.sequencer.charter.UnfitNodeException.Difference;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -65,11 +65,11 @@ class KeyRotationTest {
         final ServiceRig rig = new ServiceRig(SealKey.Source.of(TWO)).start();
         rig.termOnly(0, 1000);
 
-        final UnfitNodeException stopped = assertThrows(
-                UnfitNodeException.class,
+        final IncompatibleNodeException stopped = assertThrows(
+                IncompatibleNodeException.class,
                 () -> List.copyOf(other.timers.keySet()).forEach(id -> rig.fire(id, 1000)));
 
-        assertEquals(Difference.KEY, stopped.mismatch());
+        assertEquals(Mismatch.KEY, stopped.mismatch());
         final String name = String.format("%016x", ONE.fingerprint()).substring(0, 15) + "?";
         assertTrue(stopped.getMessage().contains("fingerprint=" + name + " keysInFile=1"), stopped::getMessage);
     }
@@ -131,16 +131,18 @@ class KeyRotationTest {
     @Test
     void noBitOfAMacAndNoOtherChangeOfItPasses() {
         final ServiceRig rig = sealed(SealKey.Source.of(ONE, TWO), 0);
-        final KeyChange right = signed(Action.ADD, TWO, ONE, 1);
+        final ChangeKeyCommand right = signed(Action.ADD, TWO, ONE, 1);
         for (int bit = 0; bit < Long.SIZE; bit++) {
             rig.changeKey(
                     1,
                     1001,
-                    new KeyChange(OPERATOR, ++request, Action.ADD, TWO.fingerprint(), 1, right.mac() ^ 1L << bit));
+                    new ChangeKeyCommand(
+                            OPERATOR, ++request, Action.ADD, TWO.fingerprint(), 1, right.mac() ^ 1L << bit));
         }
-        rig.changeKey(1, 1001, new KeyChange(OPERATOR, ++request, Action.RETIRE, TWO.fingerprint(), 1, right.mac()));
-        rig.changeKey(1, 1001, new KeyChange(OPERATOR, ++request, Action.ADD, 4711, 1, right.mac()));
-        rig.changeKey(1, 1001, new KeyChange(OPERATOR, ++request, Action.ADD, TWO.fingerprint(), 1, seal(ONE)));
+        rig.changeKey(
+                1, 1001, new ChangeKeyCommand(OPERATOR, ++request, Action.RETIRE, TWO.fingerprint(), 1, right.mac()));
+        rig.changeKey(1, 1001, new ChangeKeyCommand(OPERATOR, ++request, Action.ADD, 4711, 1, right.mac()));
+        rig.changeKey(1, 1001, new ChangeKeyCommand(OPERATOR, ++request, Action.ADD, TWO.fingerprint(), 1, seal(ONE)));
 
         assertEquals(Long.SIZE + 3, rig.counters.refusals(LeaseVerdict.BAD_KEY_SEAL));
         assertEquals(1, rig.counters.keysRevision());
@@ -151,7 +153,7 @@ class KeyRotationTest {
         final ServiceRig rig = new ServiceRig().start();
         rig.term(0, 1000);
         rig.open(1, 1000);
-        rig.changeKey(1, 1001, new KeyChange(OPERATOR, ++request, Action.ADD, 4711, 0, 0));
+        rig.changeKey(1, 1001, new ChangeKeyCommand(OPERATOR, ++request, Action.ADD, 4711, 0, 0));
         rig.describeKeys(1, 1001, ANN, 5);
 
         assertEquals(List.of("BAD_KEY_SEAL", "Keys"), verdicts(rig));
@@ -161,7 +163,7 @@ class KeyRotationTest {
     @Test
     void theLatestChangeMayBeRepeatedAndALateRepeatRevivesNoRetiredKey() {
         final ServiceRig rig = sealed(SealKey.Source.of(ONE, TWO, THREE), 0);
-        final KeyChange addTwo = signed(Action.ADD, TWO, ONE, 1);
+        final ChangeKeyCommand addTwo = signed(Action.ADD, TWO, ONE, 1);
         rig.changeKey(1, 1001, addTwo);
         rig.changeKey(1, 1002, addTwo);
         assertEquals(List.of("Keys", "Keys"), verdicts(rig));
@@ -171,7 +173,7 @@ class KeyRotationTest {
         change(rig, Action.RETIRE, TWO, TWO, 2);
         rig.said.clear();
         rig.changeKey(1, 1003, addTwo);
-        rig.changeKey(1, 1003, new KeyChange(OPERATOR + 1, 1, Action.ADD, TWO.fingerprint(), 1, addTwo.mac()));
+        rig.changeKey(1, 1003, new ChangeKeyCommand(OPERATOR + 1, 1, Action.ADD, TWO.fingerprint(), 1, addTwo.mac()));
 
         assertEquals(List.of("KEYS_CHANGED", "KEYS_CHANGED"), verdicts(rig));
         assertEquals(ONE.fingerprint(), rig.counters.keyFingerprint(0));
@@ -206,10 +208,10 @@ class KeyRotationTest {
                 },
                 0);
 
-        final UnfitNodeException stopped =
-                assertThrows(UnfitNodeException.class, () -> change(rig, Action.ADD, TWO, ONE, 1));
+        final IncompatibleNodeException stopped =
+                assertThrows(IncompatibleNodeException.class, () -> change(rig, Action.ADD, TWO, ONE, 1));
 
-        assertEquals(Difference.KEY, stopped.mismatch());
+        assertEquals(Mismatch.KEY, stopped.mismatch());
         assertTrue(stopped.getMessage().contains(String.format("fingerprint=%016x ", TWO.fingerprint())));
         assertEquals(1, stopped.getMessage().lines().count());
         assertEquals(2, reads[0]);
@@ -227,8 +229,8 @@ class KeyRotationTest {
                 },
                 0);
 
-        final UnfitNodeException stopped =
-                assertThrows(UnfitNodeException.class, () -> change(rig, Action.ADD, TWO, ONE, 1));
+        final IncompatibleNodeException stopped =
+                assertThrows(IncompatibleNodeException.class, () -> change(rig, Action.ADD, TWO, ONE, 1));
 
         assertTrue(stopped.getMessage().contains("reason=others may read it"), stopped::getMessage);
     }
@@ -241,9 +243,9 @@ class KeyRotationTest {
         assertArrayEquals(first.snapshot().toArray(), replayed.snapshot().toArray());
 
         request = 0;
-        final UnfitNodeException stopped =
-                assertThrows(UnfitNodeException.class, () -> rotated(SealKey.Source.of(TWO)));
-        assertEquals(Difference.KEY, stopped.mismatch());
+        final IncompatibleNodeException stopped =
+                assertThrows(IncompatibleNodeException.class, () -> rotated(SealKey.Source.of(TWO)));
+        assertEquals(Mismatch.KEY, stopped.mismatch());
 
         final ServiceRig behind =
                 new ServiceRig(SealKey.Source.of(TWO)).startFrom(first.snapshot(), first.logPosition());
@@ -261,7 +263,7 @@ class KeyRotationTest {
     @Test
     void aSnapshotWithinARotationKeepsItsLatestChange() {
         final ServiceRig first = sealed(SealKey.Source.of(ONE, TWO), 0);
-        final KeyChange add = signed(Action.ADD, TWO, ONE, 1);
+        final ChangeKeyCommand add = signed(Action.ADD, TWO, ONE, 1);
         first.changeKey(1, 1001, add);
         final ServiceRig second =
                 new ServiceRig(SealKey.Source.of(ONE, TWO)).startFrom(first.snapshot(), first.logPosition());
@@ -287,7 +289,7 @@ class KeyRotationTest {
         assertEquals(0, rig.counters.keysRevision());
         final byte[] end = records.get(records.size() - 1);
 
-        assertThrows(UnfitNodeException.class, () -> adapter.onRecord(new UnsafeBuffer(end), 0, end.length));
+        assertThrows(IncompatibleNodeException.class, () -> adapter.onRecord(new UnsafeBuffer(end), 0, end.length));
         assertFalse(adapter.isComplete());
     }
 
@@ -317,9 +319,9 @@ class KeyRotationTest {
         rig.changeKey(1, 1001, signed(action, key, by, revision));
     }
 
-    private KeyChange signed(final Action action, final SealKey key, final SealKey by, final long revision) {
+    private ChangeKeyCommand signed(final Action action, final SealKey key, final SealKey by, final long revision) {
         final long mac = Sealer.of(by).change(action, key.fingerprint(), revision);
-        return new KeyChange(OPERATOR, ++request, action, key.fingerprint(), revision, mac);
+        return new ChangeKeyCommand(OPERATOR, ++request, action, key.fingerprint(), revision, mac);
     }
 
     private static long seal(final SealKey key) {

@@ -10,7 +10,7 @@ import io.fencegate.core.grant.LeaseLimit;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LimitChange;
-import io.fencegate.sequencer.charter.UnfitNodeException;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +71,7 @@ class LimitServiceTest {
                 copy.takeSaid());
 
         final ServiceRig other = new ServiceRig(1, ONE_LEASE);
-        assertThrows(UnfitNodeException.class, () -> other.startFrom(snapshot, rig.logPosition()));
+        assertThrows(IncompatibleNodeException.class, () -> other.startFrom(snapshot, rig.logPosition()));
     }
 
     private static LimitChange change(final long clientId, final long requestId, final long revision) {

@@ -10,8 +10,8 @@ import io.aeron.Publication;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.UnfitNodeException;
-import io.fencegate.sequencer.charter.UnfitNodeException.Difference;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException;
+import io.fencegate.sequencer.bootstrap.IncompatibleNodeException.Mismatch;
 import io.fencegate.sequencer.snapshot.SnapshotException;
 import java.util.List;
 import java.util.Map;
@@ -184,9 +184,10 @@ class SequencerServiceTest {
         assertTrue(moved.getMessage().contains("unexpected log position"), moved::getMessage);
 
         final LeaseLimits others = new LeaseLimits(100, 10, 50, 20, 5, 4, 9, 60_000);
-        final UnfitNodeException changed = assertThrows(
-                UnfitNodeException.class, () -> new ServiceRig(1, others).startFrom(snapshot, rig.logPosition()));
-        assertEquals(Difference.CONFIGURATION, changed.mismatch());
+        final IncompatibleNodeException changed = assertThrows(
+                IncompatibleNodeException.class,
+                () -> new ServiceRig(1, others).startFrom(snapshot, rig.logPosition()));
+        assertEquals(Mismatch.CONFIGURATION, changed.mismatch());
         assertTrue(changed.getMessage().contains("answersPerClient=9"), changed::getMessage);
     }
 

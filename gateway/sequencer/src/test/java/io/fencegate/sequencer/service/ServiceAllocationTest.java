@@ -25,7 +25,7 @@ import io.fencegate.codecs.wire.RenewedDecoder;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.WireCommands;
-import io.fencegate.sequencer.charter.Charter;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import java.lang.management.ManagementFactory;
@@ -57,7 +57,7 @@ final class ServiceAllocationTest {
     private final SequencerCounters counters = new SequencerCounters();
     private final FailStopService service = new FailStopService(
             new SequencerService(
-                    new Charter(1, 100, LIMITS),
+                    new BootstrapConfig(1, 100, LIMITS),
                     SealKey.Source.of(SealKey.parse("000102030405060708090a0b0c0d0e0f")),
                     counters,
                     new CounterMirror(0, 20, counters)),

@@ -33,8 +33,8 @@ import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.sequencer.WireCommands;
-import io.fencegate.sequencer.charter.Charter;
-import io.fencegate.sequencer.charter.KeyChange;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.snapshot.SnapshotAdapter;
@@ -73,20 +73,20 @@ final class ServiceRig {
 
     /** A node with limits of its own. */
     ServiceRig(final long offerResult, final LeaseLimits limits) {
-        this(offerResult, new Charter(1, TICK_MS, limits));
+        this(offerResult, new BootstrapConfig(1, TICK_MS, limits));
     }
 
     /** A node with a charter of its own. */
-    ServiceRig(final long offerResult, final Charter charter) {
+    ServiceRig(final long offerResult, final BootstrapConfig charter) {
         this(offerResult, charter, SealKey.Source.of());
     }
 
     /** A node with keys of its own. */
     ServiceRig(final SealKey.Source keyFile) {
-        this(1, new Charter(1, TICK_MS, LIMITS), keyFile);
+        this(1, new BootstrapConfig(1, TICK_MS, LIMITS), keyFile);
     }
 
-    private ServiceRig(final long offerResult, final Charter charter, final SealKey.Source keyFile) {
+    private ServiceRig(final long offerResult, final BootstrapConfig charter, final SealKey.Source keyFile) {
         this.offerResult = offerResult;
         service = new SequencerService(charter, keyFile, counters, new CounterMirror(0, 20, counters));
     }
@@ -240,7 +240,7 @@ final class ServiceRig {
         message(sessionId, timestamp, commands.unwatch(clientId, requestId, watchId));
     }
 
-    void changeKey(final long sessionId, final long timestamp, final KeyChange change) {
+    void changeKey(final long sessionId, final long timestamp, final ChangeKeyCommand change) {
         message(sessionId, timestamp, commands.changeKey(change));
     }
 

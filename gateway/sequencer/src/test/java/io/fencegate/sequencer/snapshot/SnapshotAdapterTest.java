@@ -11,11 +11,11 @@ import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.SealKey.Action;
-import io.fencegate.core.lease.command.CommandKind;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
-import io.fencegate.sequencer.charter.KeyChange;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 /** A snapshot is whole, or an error: whatever is taken from it, added or changed. */
 class SnapshotAdapterTest {
     private static final LeaseLimits LIMITS = new LeaseLimits(100, 10, 50, 20, 5, 4, 8, 60_000);
-    private static final LiveKeys KEYS =
-            new LiveKeys(5, List.of(-11L, 12L), 4000, new KeyChange(6, 5, Action.ADD, -11, 4, 0));
+    private static final SealKeyState KEYS =
+            new SealKeyState(5, List.of(-11L, 12L), 4000, new ChangeKeyCommand(6, 5, Action.ADD, -11, 4, 0));
     private static final UnsafeBuffer NAME = new UnsafeBuffer("orders".getBytes(StandardCharsets.UTF_8));
 
     private final List<byte[]> records = records();
@@ -159,7 +159,7 @@ class SnapshotAdapterTest {
             buffer.getBytes(offset, bytes);
             records.add(bytes);
         });
-        final LeaseCommand command = new LeaseCommand().name(NAME, 0, NAME.capacity());
+        final DecodedCommand command = new DecodedCommand().name(NAME, 0, NAME.capacity());
         publisher.begin(4096, 12, true);
         publisher.bootstrap(true, 4077);
         publisher.keys(KEYS);
@@ -173,14 +173,17 @@ class SnapshotAdapterTest {
         publisher.onClient(7, new Principal("alice"), -100, true, 0);
         publisher.onEnded(5, LeaseEnd.REVOKED);
         command.from(7, 2).arguments(11, 1000, 0);
-        publisher.onResponse(CommandKind.RENEW, command, LeaseVerdict.RENEWED, 7, 11, 1000, 6000, LeaseEnd.UNKNOWN);
+        publisher.onResponse(
+                CachedCommandKind.RENEW, command, LeaseVerdict.RENEWED, 7, 11, 1000, 6000, LeaseEnd.UNKNOWN);
         command.from(7, 3).waitRequestId(1);
-        publisher.onResponse(CommandKind.CANCEL_WAIT, command, LeaseVerdict.LEASE_LOST, 8, 12, 0, 0, LeaseEnd.EXPIRED);
+        publisher.onResponse(
+                CachedCommandKind.CANCEL_WAIT, command, LeaseVerdict.LEASE_LOST, 8, 12, 0, 0, LeaseEnd.EXPIRED);
         command.from(7, 4).arguments(13, 0, 0).proven(-6, 5);
         publisher.onResponse(
-                CommandKind.RAISE_FLOOR, command, LeaseVerdict.FLOOR_RAISED, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
+                CachedCommandKind.RAISE_FLOOR, command, LeaseVerdict.FLOOR_RAISED, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
         command.from(7, 5).arguments(13, 0, 0).name(NAME, 0, 0);
-        publisher.onResponse(CommandKind.SET_FLOOR, command, LeaseVerdict.FLOOR_KEPT, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
+        publisher.onResponse(
+                CachedCommandKind.SET_FLOOR, command, LeaseVerdict.FLOOR_KEPT, 0, 65_536, 0, 0, LeaseEnd.UNKNOWN);
         command.name(NAME, 0, NAME.capacity());
         publisher.onClient(8, Principal.ANONYMOUS, 99, false, 4000);
         publisher.onLease(7, 11, 1000, 6000, NAME, 0, NAME.capacity());

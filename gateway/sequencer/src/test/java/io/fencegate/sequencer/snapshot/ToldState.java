@@ -1,8 +1,8 @@
 package io.fencegate.sequencer.snapshot;
 
 import io.fencegate.core.lease.LeaseStateVisitor;
-import io.fencegate.core.lease.command.LeaseCommand;
-import io.fencegate.sequencer.charter.LiveKeys;
+import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.sequencer.bootstrap.SealKeyState;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class ToldState implements SnapshotHandler {
     }
 
     @Override
-    public void onKeys(final LiveKeys keys) {
+    public void onKeys(final SealKeyState keys) {
         lines.add("keys " + keys);
     }
 
@@ -62,8 +62,8 @@ public final class ToldState implements SnapshotHandler {
     private static String describe(final Object... arguments) {
         final List<String> values = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
-            if (arguments[i] instanceof LeaseCommand) {
-                final LeaseCommand c = (LeaseCommand) arguments[i];
+            if (arguments[i] instanceof DecodedCommand) {
+                final DecodedCommand c = (DecodedCommand) arguments[i];
                 values.add(c.clientId() + "/" + c.requestId() + "/" + c.token() + "/" + c.ttlMs() + "/" + c.waitMs()
                         + "/" + c.waitRequestId() + "/" + c.provenClientId() + "/" + c.proof() + "/"
                         + c.nameBuffer().getStringWithoutLengthUtf8(c.nameOffset(), c.nameLength())

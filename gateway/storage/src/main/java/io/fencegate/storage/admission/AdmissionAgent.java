@@ -46,15 +46,15 @@ public final class AdmissionAgent implements Agent {
     private final LongArrayList subscriptionIds = new LongArrayList();
     private final ArrayDeque<Image> arrivals = new ArrayDeque<>();
     private final ArrayDeque<Rejection> rejections = new ArrayDeque<>();
-    private final ArrayList<Admission> pendingClients = new ArrayList<>();
-    private final List<Entrance> groups;
+    private final ArrayList<PendingClient> pendingClients = new ArrayList<>();
+    private final List<ClientGroup> groups;
     private final Aeron aeron;
     private final AgentInvoker conductor;
     private final ImagesInUse inUse;
     private final Endpoints endpoints;
     private final SessionLimits limits;
-    private final Logins logins;
-    private final Farewells closer = new Farewells();
+    private final LoginContext logins;
+    private final LingeringCloser closer = new LingeringCloser();
     private final NanoClock clock;
     private final CompletableFuture<Void> listening = new CompletableFuture<>();
     private volatile boolean isListenRequested;
@@ -75,15 +75,16 @@ public final class AdmissionAgent implements Agent {
             final SessionLimits limits,
             final Handover sessions,
             final Handover replays,
-            final Logins logins,
+            final LoginContext logins,
             final NanoClock clock) {
         this.aeron = aeron;
         this.endpoints = endpoints;
         this.limits = limits;
         this.logins = logins;
         groups = List.of(
-                new Entrance(GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, sessions, limits),
-                new Entrance(GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, replays, limits.withoutPipeline()));
+                new ClientGroup(GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, sessions, limits),
+                new ClientGroup(
+                        GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, replays, limits.withoutPipeline()));
         this.clock = clock;
         conductor = aeron.conductorAgentInvoker();
         inUse = new ImagesInUse(aeron.context().nanoClock());
@@ -124,7 +125,7 @@ public final class AdmissionAgent implements Agent {
     public void onClose() {
         listening.completeExceptionally(new IllegalStateException("the gateway's admission agent has stopped"));
         closeEnded();
-        pendingClients.forEach(Admission::abandon);
+        pendingClients.forEach(PendingClient::abandon);
         closer.close();
         CloseHelper.closeAll(subscriptions);
     }
@@ -166,17 +167,17 @@ public final class AdmissionAgent implements Agent {
     }
 
     private void subscribe(final String channel) {
-        for (final Entrance group : groups) {
+        for (final ClientGroup group : groups) {
             // The callbacks run inside conductor.invoke(), where Aeron must not be called.
-            subscriptionIds.addLong(aeron.asyncAddSubscription(
-                    channel, group.requestsStreamId(), arrivals::add, inUse::onUnavailable));
+            subscriptionIds.addLong(
+                    aeron.asyncAddSubscription(channel, group.requestsStreamId(), arrivals::add, inUse::onUnavailable));
         }
     }
 
     private int startAdmissions() {
         int count = 0;
         for (Image image = arrivals.poll(); image != null; image = arrivals.poll()) {
-            final Entrance group = groupOf(image);
+            final ClientGroup group = groupOf(image);
             if (!Endpoints.isTermLengthAllowed(image.subscription().channel(), image.termBufferLength())) {
                 rejections.add(new Rejection(
                         image,
@@ -205,23 +206,23 @@ public final class AdmissionAgent implements Agent {
         return count;
     }
 
-    private Entrance groupOf(final Image image) {
-        final Entrance first = groups.get(0);
+    private ClientGroup groupOf(final Image image) {
+        final ClientGroup first = groups.get(0);
         return image.subscription().streamId() == first.requestsStreamId() ? first : groups.get(1);
     }
 
-    private Admission startAdmission(final Entrance group, final Image image) {
+    private PendingClient startAdmission(final ClientGroup group, final Image image) {
         final boolean isIpcClient =
                 Endpoints.IPC_REQUESTS.equals(image.subscription().channel());
         final String channel = endpoints.responsesChannel(isIpcClient, image.correlationId());
-        return new Admission(aeron, group, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
+        return new PendingClient(aeron, group, image, channel, clock.nanoTime() + limits.answerTimeoutNs(), logins);
     }
 
     private int pollAdmissions() {
         int work = 0;
         final long nowNs = clock.nanoTime();
         for (int i = pendingClients.size() - 1; i >= 0; i--) {
-            final Admission client = pendingClients.get(i);
+            final PendingClient client = pendingClients.get(i);
             switch (client.poll(nowNs)) {
                 case ADMITTED:
                     ArrayListUtil.fastUnorderedRemove(pendingClients, i);
@@ -242,7 +243,7 @@ public final class AdmissionAgent implements Agent {
         return work;
     }
 
-    private void closeFailed(final Admission refused, final long nowNs) {
+    private void closeFailed(final PendingClient refused, final long nowNs) {
         if (refused.responses() == null) {
             refused.abandon();
             refused.group().releaseSlot();
@@ -255,7 +256,7 @@ public final class AdmissionAgent implements Agent {
         return closeEnded(groups.get(0)) + closeEnded(groups.get(1));
     }
 
-    private int closeEnded(final Entrance group) {
+    private int closeEnded(final ClientGroup group) {
         int work = 0;
         for (ClientChannel channel = group.pollEnded(); channel != null; channel = group.pollEnded()) {
             inUse.remove(channel.requests());

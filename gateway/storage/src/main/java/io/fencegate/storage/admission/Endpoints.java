@@ -21,7 +21,8 @@ public record Endpoints(boolean isIpc, String udpRequests, String udpAnswers) {
     /** In bytes. The gateway's host allocates three such terms for each UDP client's requests. */
     static final int UDP_TERM_LENGTH_MAX = 16 << 20;
 
-    private static final String RESPONSES_OPTIONS = "|term-length=" + RESPONSES_TERM_LENGTH + "|response-correlation-id=";
+    private static final String RESPONSES_OPTIONS =
+            "|term-length=" + RESPONSES_TERM_LENGTH + "|response-correlation-id=";
 
     /**
      * Creates the endpoints without opening any sockets.

@@ -28,12 +28,12 @@ final class LoginAdapter implements ControlledFragmentHandler {
     private static final byte[] EMPTY = new byte[0];
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final Logins logins;
+    private final LoginContext logins;
     private final FrameReader requests;
     private final LoginAttempt attempt;
     private final LoginPublisher publisher;
 
-    LoginAdapter(final Logins logins, final Image requests, final ExclusivePublication responses) {
+    LoginAdapter(final LoginContext logins, final Image requests, final ExclusivePublication responses) {
         this.logins = logins;
         attempt = new LoginAttempt(logins.credentials());
         publisher = new LoginPublisher(responses);

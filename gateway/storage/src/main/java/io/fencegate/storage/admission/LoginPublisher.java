@@ -6,7 +6,7 @@ import io.fencegate.codecs.wire.LoginChallengeEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.RequestRefusedEncoder;
 import io.fencegate.core.grant.Verdict;
-import io.fencegate.storage.line.AnswerKeeper;
+import io.fencegate.storage.transport.PendingMessage;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,11 +18,11 @@ final class LoginPublisher {
     private static final int MESSAGE_LENGTH_MAX = 64;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final AnswerKeeper pending;
+    private final PendingMessage pending;
     private final UnsafeBuffer message;
 
     LoginPublisher(final ExclusivePublication responses) {
-        pending = new AnswerKeeper(responses, MESSAGE_LENGTH_MAX);
+        pending = new PendingMessage(responses, MESSAGE_LENGTH_MAX);
         message = pending.message();
     }
 

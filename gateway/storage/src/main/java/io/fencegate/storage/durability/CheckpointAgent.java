@@ -61,7 +61,7 @@ public final class CheckpointAgent implements Agent {
     private final Runnable onMissed;
     private final ErrorHandler errors;
     private final NanoClock clock;
-    private final LastingTime retentionClock;
+    private final RetentionClock retentionClock;
     private final long backlogLengthMax;
     private Checkpoint last;
     private int segmentLast;
@@ -104,7 +104,7 @@ public final class CheckpointAgent implements Agent {
         triedNs = clock.nanoTime();
         writtenNs = triedNs;
         final long lastUsedNs = TimeUnit.MILLISECONDS.toNanos(journal.lastUsedMs());
-        retentionClock = new LastingTime(Math.min(lastUsedNs, wallNs()), triedNs, config.retainedNs());
+        retentionClock = new RetentionClock(Math.min(lastUsedNs, wallNs()), triedNs, config.retainedNs());
     }
 
     @Override

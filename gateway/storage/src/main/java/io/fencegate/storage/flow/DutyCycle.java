@@ -52,7 +52,7 @@ public final class DutyCycle {
     /** The most sessions that one cycle checks. */
     public static final int SESSION_CHECKS_PER_CYCLE = 64;
 
-    private final Callers connections = new Callers();
+    private final ConnectionList connections = new ConnectionList();
 
     private final Tally counters;
 
@@ -104,7 +104,7 @@ public final class DutyCycle {
     }
 
     /** Adds a connection that has a new session. */
-    public void admit(final Caller connection) {
+    public void admit(final SessionConnection connection) {
         connections.add(connection);
         counters.sessions(connections.size());
     }
@@ -131,10 +131,11 @@ public final class DutyCycle {
      * @return the number of fragments read and responses sent; 0 if there is not exactly one active session
      */
     public int awaitLoneClient(final int attempts) {
-        if (connections.activeCount() != 1 || connections.get(0).session().answers().size() > 0) {
+        if (connections.activeCount() != 1
+                || connections.get(0).session().answers().size() > 0) {
             return 0;
         }
-        final Caller connection = connections.get(0);
+        final SessionConnection connection = connections.get(0);
         for (int i = 0; i < attempts; i++) {
             final int fragments = poll(connection);
             if (fragments > 0) {
@@ -152,7 +153,7 @@ public final class DutyCycle {
         final int polls = Math.min(connections.activeCount(), ACTIVE_POLLS_PER_CYCLE);
         for (int left = polls; left > 0; left--) {
             activeNext = activeNext < connections.activeCount() ? activeNext : 0;
-            final Caller connection = connections.get(activeNext);
+            final SessionConnection connection = connections.get(activeNext);
             final int fragments = poll(connection);
             work += fragments;
             if (fragments == 0 && isIdle(connection.session())) {
@@ -163,7 +164,9 @@ public final class DutyCycle {
         }
         emptyActivePolls += polls;
         cyclesWithoutWork = work > 0 || polls == 0 ? 0 : cyclesWithoutWork + 1;
-        idlePollsIfMany = cyclesWithoutWork % CYCLES_PER_IDLE_POLL == 0 ? IDLE_POLLS_PER_CYCLE_IF_MANY + work / REQUESTS_PER_IDLE_POLL : 0;
+        idlePollsIfMany = cyclesWithoutWork % CYCLES_PER_IDLE_POLL == 0
+                ? IDLE_POLLS_PER_CYCLE_IF_MANY + work / REQUESTS_PER_IDLE_POLL
+                : 0;
         return work;
     }
 
@@ -173,7 +176,9 @@ public final class DutyCycle {
         final int idleCount = connections.size() - connections.activeCount();
         final int polls = Math.min(idleCount, idleCount > IDLE_MANY ? idlePollsIfMany : IDLE_POLLS_PER_CYCLE);
         for (int left = polls; left > 0; left--) {
-            idleNext = idleNext >= connections.activeCount() && idleNext < connections.size() ? idleNext : connections.activeCount();
+            idleNext = idleNext >= connections.activeCount() && idleNext < connections.size()
+                    ? idleNext
+                    : connections.activeCount();
             final int fragments = poll(connections.get(idleNext));
             if (fragments > 0) {
                 work += fragments;
@@ -200,16 +205,16 @@ public final class DutyCycle {
         return maySleep;
     }
 
-    private int poll(final Caller connection) {
+    private int poll(final SessionConnection connection) {
         final Session session = connection.session();
         final int recordsMax = rules.recordsMax();
         final boolean isAllRead = session.isRead() && recordsMax > 0;
         final int pending = session.answers().size();
         int fragments = 0;
         if (isAllRead) {
-            fragments = connection.poll(Math.min(FRAGMENTS_PER_CYCLE, recordsMax), Intake.ALL);
+            fragments = connection.poll(Math.min(FRAGMENTS_PER_CYCLE, recordsMax), RequestFilter.ALL);
         } else if (session.isRead()) {
-            fragments = connection.poll(1, rules.hasRoomForFence() ? Intake.NO_WRITE : Intake.NO_RECORD);
+            fragments = connection.poll(1, rules.hasRoomForFence() ? RequestFilter.NO_WRITE : RequestFilter.NO_RECORD);
         }
         if (session.answers().size() > pending) {
             rules.onRequests(session, session.answers().size() - pending);
@@ -232,7 +237,7 @@ public final class DutyCycle {
         final long fenceOffsetSynced = rules.fenceOffsetSynced();
         // A connection with pending responses is always active.
         for (int i = 0; i < connections.activeCount(); i++) {
-            final Caller connection = connections.get(i);
+            final SessionConnection connection = connections.get(i);
             final Session session = connection.session();
             if (session.answers().size() > 0) {
                 connection.selectForResponses();
@@ -264,10 +269,12 @@ public final class DutyCycle {
         checkedNs = nowNs;
         int ended = 0;
         for (int left = Math.min(connections.size(), SESSION_CHECKS_PER_CYCLE); left > 0; left--) {
-            checkedNext = checkedNext > 0 && checkedNext <= connections.size() ? checkedNext - 1 : connections.size() - 1;
-            final Caller connection = connections.get(checkedNext);
-            final SessionEnd due =
-                    connection.isClosed() ? SessionEnd.CLIENT_GONE : connection.session().endDue(nowNs);
+            checkedNext =
+                    checkedNext > 0 && checkedNext <= connections.size() ? checkedNext - 1 : connections.size() - 1;
+            final SessionConnection connection = connections.get(checkedNext);
+            final SessionEnd due = connection.isClosed()
+                    ? SessionEnd.CLIENT_GONE
+                    : connection.session().endDue(nowNs);
             if (due != null) {
                 end(checkedNext, due);
                 ended++;
@@ -300,7 +307,7 @@ public final class DutyCycle {
     }
 
     private void end(final int index, final SessionEnd reason) {
-        final Caller connection = connections.get(index);
+        final SessionConnection connection = connections.get(index);
         connections.remove(index);
         rules.onEnd(connection.session(), reason);
         counters.sessions(connections.size());

@@ -22,9 +22,9 @@ final class OpenFlow {
     private final IssuerBinding issuer;
     private final Reclaimer reclaimer;
     private final FenceProof proof;
-    private final Refusals refusals;
+    private final RefusalAudit refusals;
 
-    OpenFlow(final LawParts context, final Sessions sessions, final FenceProof proof, final Refusals refusals) {
+    OpenFlow(final RulesContext context, final Sessions sessions, final FenceProof proof, final RefusalAudit refusals) {
         this.proof = proof;
         this.refusals = refusals;
         fences = context.fences();

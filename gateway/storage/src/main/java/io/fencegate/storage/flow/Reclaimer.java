@@ -21,12 +21,12 @@ final class Reclaimer {
     private final RecordRef last = new RecordRef();
     private final FenceTable fences;
     private final Sessions sessions;
-    private final LawParts context;
+    private final RulesContext context;
     private LowestTokens candidates;
     private boolean hasAllCandidates;
     private long sessionsEnded;
 
-    Reclaimer(final LawParts context, final Sessions sessions) {
+    Reclaimer(final RulesContext context, final Sessions sessions) {
         this.context = context;
         this.sessions = sessions;
         fences = context.fences();
@@ -112,6 +112,7 @@ final class Reclaimer {
     /** A deletion must have no visible effect until it is durable. */
     private boolean isDurable(final int handle) {
         fences.lastRecord(handle, last);
-        return !context.isDurableOnceSynced() || last.position() <= context.synced().syncedPosition();
+        return !context.isDurableOnceSynced()
+                || last.position() <= context.synced().syncedPosition();
     }
 }

@@ -35,14 +35,14 @@ final class RequestProcessor implements RequestHandler {
     private final Partition partition;
     private final OpenFlow opens;
     private final Recorder recorder;
-    private final Refusals refusals;
+    private final RefusalAudit refusals;
     private final Tally counters;
 
     RequestProcessor(
             final Sessions sessions,
-            final LawParts context,
+            final RulesContext context,
             final FenceProof proof,
-            final Refusals refusals,
+            final RefusalAudit refusals,
             final Tally counters) {
         this.sessions = sessions;
 

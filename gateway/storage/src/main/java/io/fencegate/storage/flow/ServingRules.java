@@ -18,7 +18,7 @@ public final class ServingRules implements GatewayRules, Outlet {
     private final Recorder recorder;
     private final SyncProgress synced;
     private final boolean isDurableOnceSynced;
-    private final Refusals refusals;
+    private final RefusalAudit refusals;
     private final Sessions sessions;
     private final RequestProcessor processor;
     private final OpenGate opens;
@@ -30,7 +30,8 @@ public final class ServingRules implements GatewayRules, Outlet {
      *
      * @param sink encodes the responses that are ready; it turns a read into a refusal if its record is unreadable
      */
-    public ServingRules(final LawParts context, final SessionLimits limits, final Outlet sink, final Tally counters) {
+    public ServingRules(
+            final RulesContext context, final SessionLimits limits, final Outlet sink, final Tally counters) {
         this.sink = sink;
         this.counters = counters;
         sessions = new Sessions(limits.sessionsMax());
@@ -38,7 +39,7 @@ public final class ServingRules implements GatewayRules, Outlet {
         recorder = context.recorder();
         synced = context.synced();
         isDurableOnceSynced = context.isDurableOnceSynced();
-        refusals = new Refusals(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), counters);
+        refusals = new RefusalAudit(fences, recorder, new RefusalLimit(fences, limits.refusalsPerSecond()), counters);
         final FenceProof proof = new FenceProof(fences, context.sealer());
         processor = new RequestProcessor(sessions, context, proof, refusals, counters);
         opens = new OpenGate(fences, proof, this::sendAndCount, this::onOpenDecided);

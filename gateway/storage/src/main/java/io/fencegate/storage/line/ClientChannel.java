@@ -18,7 +18,10 @@ public final class ClientChannel {
 
     /** Creates the channel of a client whose response publication is connected. */
     public ClientChannel(
-            final Image requests, final ExclusivePublication responses, final Session session, final ReadPosition readPosition) {
+            final Image requests,
+            final ExclusivePublication responses,
+            final Session session,
+            final ReadPosition readPosition) {
         this.requests = requests;
         this.responses = responses;
         this.session = session;

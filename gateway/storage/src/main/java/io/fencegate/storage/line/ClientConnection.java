@@ -4,8 +4,8 @@ import io.aeron.CommonContext;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fencegate.codecs.WireLimits;
-import io.fencegate.storage.flow.Caller;
-import io.fencegate.storage.flow.Intake;
+import io.fencegate.storage.flow.RequestFilter;
+import io.fencegate.storage.flow.SessionConnection;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import io.fencegate.storage.transport.FrameReader;
@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /** A client's two Aeron streams, as the event loop reads requests from one and sends responses on the other. */
-final class ClientConnection extends FrameReader implements Caller {
+final class ClientConnection extends FrameReader implements SessionConnection {
     /**
      * How long a pipelining IPC client is not polled once its requests are all read. Polling takes the cache line that
      * the client writes next, and stalls it for each request. A lone request starts no pause.
@@ -28,7 +28,7 @@ final class ClientConnection extends FrameReader implements Caller {
     private final Handover handover;
     private final NanoClock cycleClock;
     private final int transport;
-    private Intake filter = Intake.ALL;
+    private RequestFilter filter = RequestFilter.ALL;
     private long pollAtNs;
 
     /** Never read: it keeps the compiler from dropping the loads. */
@@ -60,7 +60,7 @@ final class ClientConnection extends FrameReader implements Caller {
     }
 
     @Override
-    public int poll(final int limit, final Intake allowed) {
+    public int poll(final int limit, final RequestFilter allowed) {
         final long nowNs = cycleClock.nanoTime();
         if (nowNs - pollAtNs < 0) {
             return 0;
@@ -83,7 +83,7 @@ final class ClientConnection extends FrameReader implements Caller {
             prefetched = buffer.getByte(offset + length / 2) + buffer.getByte(offset + length - 1);
         }
         final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
-        if (isWhole && filter == Intake.ALL && assembler.isEmpty() && session.isRead()) {
+        if (isWhole && filter == RequestFilter.ALL && assembler.isEmpty() && session.isRead()) {
             decoder.onMessage(session, buffer, offset, length, length);
             return Action.CONTINUE;
         }

@@ -6,8 +6,8 @@ import io.fencegate.journal.RecordReader;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.flow.DutyCycle;
 import io.fencegate.storage.flow.GatewayRules;
-import io.fencegate.storage.flow.LawParts;
 import io.fencegate.storage.flow.RecoveringRules;
+import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.session.Outlet;
 import io.fencegate.storage.session.SessionEnd;
@@ -222,7 +222,7 @@ public final class EventLoopAgent implements Agent {
     private GatewayRules servingRules(final Served recovered) {
         final Journal journal = recovered.journal();
         final JournalRecorder recorder = new JournalRecorder(journal, recovered.appended());
-        final LawParts context = new LawParts(
+        final RulesContext context = new RulesContext(
                 recovered.fences(),
                 recovered.sealer(),
                 recorder,

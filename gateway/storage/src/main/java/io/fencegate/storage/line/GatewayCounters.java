@@ -6,6 +6,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.durability.JournalTally;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.Tally;
+import io.fencegate.storage.transport.CounterAllocator;
 import java.util.EnumMap;
 import java.util.Map;
 import org.agrona.SystemUtil;
@@ -27,7 +28,7 @@ public final class GatewayCounters implements Tally, JournalTally {
 
     /** Allocates the counters in the media driver's file. Call it before the agents start. */
     public GatewayCounters(final Aeron aeron) {
-        this(new PatientDriver(aeron)::addCounter);
+        this(new CounterAllocator(aeron)::addCounter);
     }
 
     /** Allocates the counters. Call it before the agents start. */

@@ -18,7 +18,7 @@ public final class OlderRecords {
     /** The most fetches that can be in progress. */
     static final int SLOTS = 8;
 
-    private final OlderRecord[] slots = new OlderRecord[SLOTS];
+    private final OlderRecordSlot[] slots = new OlderRecordSlot[SLOTS];
     private final RecordView view = new RecordView();
     private int slotNext;
     private Session firstWaiter;
@@ -26,7 +26,7 @@ public final class OlderRecords {
     /** Allocates all slots. */
     public OlderRecords() {
         for (int i = 0; i < SLOTS; i++) {
-            slots[i] = new OlderRecord();
+            slots[i] = new OlderRecordSlot();
         }
     }
 
@@ -34,14 +34,14 @@ public final class OlderRecords {
      * Looks up a record, and requests it if it is not cached. A session that found no free slot gets the next one,
      * ahead of the sessions that were just served. Event loop only.
      *
-     * @return the slot with the result, which is reserved until {@link OlderRecord#release}; null while the fetch is in
+     * @return the slot with the result, which is reserved until {@link OlderRecordSlot#release}; null while the fetch is in
      *     progress or waits for a slot
      */
-    OlderRecord find(final Session session, final RecordRef record) {
+    OlderRecordSlot find(final Session session, final RecordRef record) {
         int free = SLOTS;
         for (int i = 0; i < SLOTS; i++) {
             final int index = (slotNext + i) % SLOTS;
-            final OlderRecord slot = slots[index];
+            final OlderRecordSlot slot = slots[index];
             if (slot.isFor(record)) {
                 if (!slot.isFetched()) {
                     return null;
@@ -53,7 +53,8 @@ public final class OlderRecords {
                 free = index;
             }
         }
-        final boolean isNext = firstWaiter == null || firstWaiter == session || firstWaiter.state() == SessionState.ENDED;
+        final boolean isNext =
+                firstWaiter == null || firstWaiter == session || firstWaiter.state() == SessionState.ENDED;
         if (isNext && free < SLOTS) {
             slots[free].request(record, session);
             slotNext = (free + 1) % SLOTS;
@@ -67,7 +68,7 @@ public final class OlderRecords {
     /** Drops all claims of a session that is back-pressured, so that others do not wait for it. Event loop only. */
     void dropClaims(final Session session) {
         stopWaiting(session);
-        for (final OlderRecord slot : slots) {
+        for (final OlderRecordSlot slot : slots) {
             slot.dropClaim(session);
         }
     }
@@ -78,7 +79,7 @@ public final class OlderRecords {
 
     /** Returns whether any fetch is pending. Any thread. */
     public boolean isAnyWanted() {
-        for (final OlderRecord slot : slots) {
+        for (final OlderRecordSlot slot : slots) {
             if (!slot.isFetched()) {
                 return true;
             }
@@ -94,7 +95,7 @@ public final class OlderRecords {
      */
     public int fetch(final StoredRecords stored, final Consumer<RuntimeException> onFailure) {
         int work = 0;
-        for (final OlderRecord slot : slots) {
+        for (final OlderRecordSlot slot : slots) {
             work += slot.fetch(stored, view, onFailure);
         }
         return work;

@@ -3,7 +3,7 @@ package io.fencegate.storage.line;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.fencegate.storage.flow.Intake;
+import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import org.agrona.DirectBuffer;
@@ -27,7 +27,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
     private int lengthSent;
     private boolean isAssembling;
     private boolean isBroken;
-    private Intake filter = Intake.ALL;
+    private RequestFilter filter = RequestFilter.ALL;
 
     /** Creates an assembler that keeps up to {@code messageLengthMax} bytes of a message. */
     RequestAssembler(final Session session, final RequestDecoder decoder, final int messageLengthMax) {
@@ -42,7 +42,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
     }
 
     /** Sets which requests may be read. */
-    void filter(final Intake next) {
+    void filter(final RequestFilter next) {
         filter = next;
     }
 
@@ -66,7 +66,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
     }
 
     private boolean isAccepted(final DirectBuffer buffer, final int offset, final int length, final boolean isBegin) {
-        return filter == Intake.ALL
+        return filter == RequestFilter.ALL
                 || filter.accepts(
                         isBegin
                                 ? RequestDecoder.templateId(buffer, offset, length)

@@ -117,7 +117,7 @@ final class ResponsePublisher implements Outlet {
         if (journal.read(ref.generation(), ref.position(), ref.locator(), record)) {
             return lastRecord(response, record.bytes());
         }
-        final OlderRecord fetched = olderRecords.find(session, ref);
+        final OlderRecordSlot fetched = olderRecords.find(session, ref);
         if (fetched == null) {
             return Result.WAITS;
         }

@@ -146,7 +146,9 @@ final class ReplayClient implements AutoCloseable {
         if (state == State.ENDING) {
             CloseHelper.close(reader);
             reader = null;
-        } else if (state == State.READING && reader.position() < positionEnd && nowNs - retentionCheckedNs >= RETENTION_CHECK_INTERVAL_NS) {
+        } else if (state == State.READING
+                && reader.position() < positionEnd
+                && nowNs - retentionCheckedNs >= RETENTION_CHECK_INTERVAL_NS) {
             retentionCheckedNs = nowNs;
             reader.checkKept();
         }

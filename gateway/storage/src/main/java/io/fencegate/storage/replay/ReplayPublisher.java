@@ -9,7 +9,7 @@ import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
-import io.fencegate.storage.line.AnswerKeeper;
+import io.fencegate.storage.transport.PendingMessage;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,11 +24,11 @@ final class ReplayPublisher {
     private final ReplayedRecordEncoder replayed = new ReplayedRecordEncoder();
     private final ReplayProgressEncoder progress = new ReplayProgressEncoder();
     private final ReplayEndedEncoder ended = new ReplayEndedEncoder();
-    private final AnswerKeeper pending;
+    private final PendingMessage pending;
     private final UnsafeBuffer message;
 
     ReplayPublisher(final ExclusivePublication publication) {
-        pending = new AnswerKeeper(publication, WireLimits.MESSAGE_LENGTH_MAX);
+        pending = new PendingMessage(publication, WireLimits.MESSAGE_LENGTH_MAX);
         message = pending.message();
     }
 

@@ -14,12 +14,12 @@ public final class OpenGate implements Outlet {
     private final FenceTable fences;
     private final FenceProof proof;
     private final Outlet next;
-    private final Decided listener;
+    private final VerdictListener listener;
     private final RecordRef last = new RecordRef();
 
     /** Receives the final verdicts of opens, on the event loop. */
     @FunctionalInterface
-    public interface Decided {
+    public interface VerdictListener {
         /**
          * Called once per open: after {@code OPENED} is sent, or before {@code OPEN_REFUSED} is.
          *
@@ -29,7 +29,8 @@ public final class OpenGate implements Outlet {
     }
 
     /** Creates a gate in front of the sink {@code next}. */
-    public OpenGate(final FenceTable fences, final FenceProof proof, final Outlet next, final Decided listener) {
+    public OpenGate(
+            final FenceTable fences, final FenceProof proof, final Outlet next, final VerdictListener listener) {
         this.fences = fences;
         this.proof = proof;
         this.next = next;

@@ -18,7 +18,8 @@ class EndpointsTest {
         assertEquals("localhost:1001", overUdp.get("control"));
         assertEquals("response", overUdp.get("control-mode"));
         assertEquals("7", overUdp.get("response-correlation-id"));
-        assertEquals("ipc", ChannelUri.parse(endpoints.responsesChannel(true, 7)).media());
+        assertEquals(
+                "ipc", ChannelUri.parse(endpoints.responsesChannel(true, 7)).media());
     }
 
     @Test

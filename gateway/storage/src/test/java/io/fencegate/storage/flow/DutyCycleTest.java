@@ -533,7 +533,7 @@ class DutyCycleTest {
     }
 
     private void serve(final boolean isDurableOnceSynced) {
-        final LawParts parts = new LawParts(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced);
+        final RulesContext parts = new RulesContext(fences, Sealer.none(), recorder, recorder, isDurableOnceSynced);
         duty.setRules(new ServingRules(parts, LIMITS, this::onAnswer, tally), nowNs);
     }
 

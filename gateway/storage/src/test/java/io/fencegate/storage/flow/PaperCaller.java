@@ -9,7 +9,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /** A client on paper: its requests wait in a queue until the line reads them. */
-final class PaperCaller implements Caller {
+final class PaperCaller implements SessionConnection {
     private final Queue<Request> requests = new ArrayDeque<>();
     private final Session session;
     boolean isGone;
@@ -49,7 +49,7 @@ final class PaperCaller implements Caller {
     }
 
     @Override
-    public int poll(final int limit, final Intake intake) {
+    public int poll(final int limit, final RequestFilter intake) {
         polls++;
         int count = 0;
         while (count < limit

@@ -8,7 +8,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.fencegate.storage.flow.Intake;
+import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
@@ -73,6 +73,6 @@ class ClientConnectionTest {
         for (int i = 0; i < count; i++) {
             assertTrue(client.offer(new UnsafeBuffer(new byte[8])) > 0);
         }
-        return connection.poll(LIMIT, Intake.ALL);
+        return connection.poll(LIMIT, RequestFilter.ALL);
     }
 }

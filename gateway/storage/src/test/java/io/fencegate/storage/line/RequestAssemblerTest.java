@@ -10,7 +10,7 @@ import io.fencegate.codecs.wire.KeepAliveEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.fence.WriteRequest;
-import io.fencegate.storage.flow.Intake;
+import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.flow.RequestHandler;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionLimits;
@@ -61,16 +61,16 @@ class RequestAssemblerTest {
         final RequestAssembler assembler = assembler(write -> {});
         new WriteEncoder().wrapAndApplyHeader(part, 0, new MessageHeaderEncoder());
         final int length = WireLimits.WRITE_FIXED_LENGTH;
-        assembler.filter(Intake.NO_WRITE);
+        assembler.filter(RequestFilter.NO_WRITE);
         assertEquals(Action.ABORT, assembler.onFragment(part, 0, length, header(FrameDescriptor.UNFRAGMENTED)));
         final Header begin = header(FrameDescriptor.BEGIN_FRAG_FLAG);
         assertEquals(Action.CONTINUE, assembler.onFragment(part, 0, length - 1, begin));
         final Header end = header(FrameDescriptor.END_FRAG_FLAG);
         assertEquals(Action.ABORT, assembler.onFragment(part, length - 1, 1, end));
         assertEquals(List.of(), heard);
-        assembler.filter(Intake.ALL);
+        assembler.filter(RequestFilter.ALL);
         assertEquals(Action.CONTINUE, assembler.onFragment(part, length - 1, 1, end));
-        assembler.filter(Intake.NO_RECORD);
+        assembler.filter(RequestFilter.NO_RECORD);
         new KeepAliveEncoder().wrapAndApplyHeader(part, 0, new MessageHeaderEncoder());
         final int lengthOfOther = WireLimits.HEADER_LENGTH + KeepAliveEncoder.BLOCK_LENGTH;
         assertEquals(

@@ -20,7 +20,7 @@ import io.fencegate.journal.Journal;
 import io.fencegate.journal.StoredRecords;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.storage.admission.AdmissionAgent;
-import io.fencegate.storage.admission.Logins;
+import io.fencegate.storage.admission.LoginContext;
 import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.storage.durability.SyncAgent;
@@ -96,7 +96,7 @@ class LineByHandTest {
                 fixture.limits,
                 handover,
                 replays,
-                new Logins(CredentialBook.NONE, counters),
+                new LoginContext(CredentialBook.NONE, counters),
                 SystemNanoClock.INSTANCE);
         line = new EventLoopAgent(
                 fixture.limits,

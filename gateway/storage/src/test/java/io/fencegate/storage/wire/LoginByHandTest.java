@@ -10,7 +10,7 @@ import io.aeron.Aeron;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.storage.admission.AdmissionAgent;
-import io.fencegate.storage.admission.Logins;
+import io.fencegate.storage.admission.LoginContext;
 import io.fencegate.storage.line.ClientChannel;
 import io.fencegate.storage.line.GatewayCounters;
 import io.fencegate.storage.line.Handover;
@@ -51,7 +51,7 @@ class LoginByHandTest {
                 fixture.limits,
                 line,
                 replays,
-                new Logins(WireLogin.BOOK, new GatewayCounters(aeron)),
+                new LoginContext(WireLogin.BOOK, new GatewayCounters(aeron)),
                 () -> nowNs);
         turnUntil(admission.listen()::isDone);
     }

@@ -2,7 +2,7 @@ package io.fencegate.verification.cable;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.tuning.Profile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,14 +49,15 @@ public final class CableDriver {
                         new CableReceiveEndpoint(cable, channel, dispatcher, status, driver));
         try (MediaDriver driver = MediaDriver.launch(context);
                 BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            System.out.println(Facts.of("ready").with("aeronDirectory", driver.aeronDirectoryName()));
+            System.out.println(LineMessage.of("ready").with("aeronDirectory", driver.aeronDirectoryName()));
             for (String order = orders.readLine(); order != null; order = orders.readLine()) {
-                switch (Facts.parse(order).type()) {
+                switch (LineMessage.parse(order).type()) {
                     case CUT -> cable.cut();
                     case MEND -> cable.mend();
                     default -> throw new IllegalArgumentException("no such order: " + order);
                 }
-                System.out.println(Facts.of("done").with("cut", cable.isCut()).with("atNs", System.nanoTime()));
+                System.out.println(
+                        LineMessage.of("done").with("cut", cable.isCut()).with("atNs", System.nanoTime()));
             }
         }
     }

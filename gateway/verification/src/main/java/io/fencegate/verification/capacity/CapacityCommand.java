@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -92,7 +92,7 @@ public final class CapacityCommand implements Callable<Integer> {
         print(CapacityTable.rows(load, service));
         boolean holds = service.granted() == leases && service.ticks().workMost() <= WORK_PER_TICK_MAX;
         if (!serviceOnly) {
-            try (Stage stage = Stage.open(keep, "fencegate-capacity-")) {
+            try (LocalDeployment stage = LocalDeployment.open(keep, "fencegate-capacity-")) {
                 final ClusterRun run = new ClusterRun(load, nodes, stage.directory());
                 terminal.printNotice("filling a cluster, then restarting it from a snapshot ...");
                 final ClusterFigures cluster = run.snapshotAndStart();

@@ -3,7 +3,7 @@ package io.fencegate.verification.capacity;
 import io.fencegate.codecs.wire.ListLeasesEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.core.grant.SealKey;
-import io.fencegate.sequencer.charter.Charter;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.service.SequencerService;
@@ -36,7 +36,7 @@ final class ServiceRun {
     ServiceRun(final Load load) {
         this.load = load;
         service = new SequencerService(
-                new Charter(1, TICK_MS, load.limits()),
+                new BootstrapConfig(1, TICK_MS, load.limits()),
                 SealKey.Source.of(),
                 counters,
                 new CounterMirror(0, 1, counters));

@@ -8,7 +8,7 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Drivers;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.harness.MountNamespace;
@@ -112,7 +112,7 @@ public final class CombinedCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.NOT_REACHABLE, "SKIPPED: " + obstacle);
         }
         if (keep != null) {
-            Stage.open(keep, "").close();
+            LocalDeployment.open(keep, "").close();
         }
         return MountNamespace.runIsolated(terminal, spec);
     }

@@ -4,7 +4,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.Shell;
@@ -77,7 +77,7 @@ public final class DiskfullCommand implements Callable<Integer> {
     }
 
     private boolean play(final String kind) {
-        try (Stage stage = Stage.open(null, "fencegate-diskfull-")) {
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-diskfull-")) {
             final Path files = stage.directory().resolve("files");
             mount(kind, stage.directory(), files);
             try (GatewayHost host = new GatewayHost(stage, List.of(Settings.JOURNAL_FREE_FLOOR.name() + "=8m"))) {

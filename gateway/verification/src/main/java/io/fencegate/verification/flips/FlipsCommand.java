@@ -71,8 +71,8 @@ public final class FlipsCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.USAGE, "the number of places must be at least 1: --places " + places);
         }
         final long drawn = seed.draw();
-        terminal.printNotice("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places + " places: seed="
-                + drawn + " ...");
+        terminal.printNotice("damaging a " + (sequencer ? "sequencer node" : "journal") + " in " + places
+                + " places: seed=" + drawn + " ...");
         if (sequencer) {
             final SequencerFlips run = SequencerFlips.of(places, drawn);
             return report(run.rows(), run.broken());

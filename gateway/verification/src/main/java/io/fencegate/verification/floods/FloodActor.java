@@ -2,7 +2,7 @@ package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
 import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.core.grant.SealKey;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class FloodActor {
 
     private static final int STEPS_PER_LOOK = 64;
 
-    private final SynchronousQueue<Facts> orders = new SynchronousQueue<>();
+    private final SynchronousQueue<LineMessage> orders = new SynchronousQueue<>();
     private final byte[] idleness = new byte[4096];
     private final Random chance = new Random(2);
     private final Aeron aeron;
@@ -57,16 +57,16 @@ final class FloodActor {
             final Thread pouring = new Thread(actor::run, THREAD);
             pouring.setDaemon(true);
             pouring.start();
-            System.out.println(Facts.of("ready"));
+            System.out.println(LineMessage.of("ready"));
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                actor.orders.put(Facts.parse(line));
+                actor.orders.put(LineMessage.parse(line));
             }
         }
     }
 
     private void run() {
         while (true) {
-            final Facts order = orders.poll();
+            final LineMessage order = orders.poll();
             if (order != null) {
                 obey(order);
             }
@@ -80,15 +80,15 @@ final class FloodActor {
         }
     }
 
-    private void obey(final Facts order) {
+    private void obey(final LineMessage order) {
         if (order.type().equals(POUR)) {
             torrent = new Torrent(Flood.valueOf(order.text("flood")), aeron, key, order.number("serial"));
             while (torrent.sent() == 0) {
                 torrent.pour();
             }
-            System.out.println(Facts.of(POUR));
+            System.out.println(LineMessage.of(POUR));
         } else {
-            System.out.println(Facts.of(HOLD).with("sent", torrent.sent()).with("serial", torrent.serial()));
+            System.out.println(LineMessage.of(HOLD).with("sent", torrent.sent()).with("serial", torrent.serial()));
             torrent.close();
             torrent = null;
         }

@@ -2,12 +2,12 @@ package io.fencegate.verification.floods;
 
 import io.aeron.Aeron;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.StateDirectory;
-import io.fencegate.app.process.Actor;
-import io.fencegate.app.process.Facts;
-import io.fencegate.app.process.Role;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LineMessage;
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
+import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.benchmarks.measure.Paired;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.storage.Threading;
@@ -28,8 +28,8 @@ final class FloodedGateway implements AutoCloseable {
     private static final long WARMUP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long WARMUP_BLOCK_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    private final Role gateway;
-    private final Actor stranger;
+    private final ServerProcess gateway;
+    private final WorkerProcess stranger;
     private final Aeron aeron;
     private final Neighbour neighbour;
     private long serial = 1;
@@ -39,8 +39,8 @@ final class FloodedGateway implements AutoCloseable {
      *
      * @param stage that ends them
      */
-    FloodedGateway(final Stage stage) {
-        final Path keyFile = StateDirectory.sealKey(stage.directory());
+    FloodedGateway(final LocalDeployment stage) {
+        final Path keyFile = DataDirectory.sealKey(stage.directory());
         final SealKey key = SealKeyFile.create(keyFile);
         final String aeronDirectory = stage.startServer("driver", "driver").endpoint(Settings.CLIENT_AERON_DIRECTORY);
         gateway = stage.startServer(
@@ -93,9 +93,10 @@ final class FloodedGateway implements AutoCloseable {
         for (int block = 0; block < blocks; block++) {
             alone.add(neighbour.write(blockNs));
             stranger.call(
-                    Facts.of(FloodActor.POUR).with("flood", flood.name()).with("serial", serial + 1), FloodActor.POUR);
+                    LineMessage.of(FloodActor.POUR).with("flood", flood.name()).with("serial", serial + 1),
+                    FloodActor.POUR);
             beside.add(neighbour.write(blockNs));
-            final Facts poured = stranger.call(Facts.of(FloodActor.HOLD), FloodActor.HOLD);
+            final LineMessage poured = stranger.call(LineMessage.of(FloodActor.HOLD), FloodActor.HOLD);
             sent += poured.number("sent");
             serial = poured.number("serial");
         }

@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -79,7 +79,7 @@ public final class FloodsCommand implements Callable<Integer> {
     public Integer call() {
         final List<Flood> floods = chosen();
         terminal.printNotice("starting a media driver, a gateway and a hostile client ...");
-        try (Stage stage = Stage.open(null, "fencegate-floods-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(stage)) {
             if (isLendingCores) {
                 gateway.lendCores();

@@ -1,6 +1,6 @@
 package io.fencegate.verification.harness;
 
-import io.fencegate.app.Program;
+import io.fencegate.app.RootCommand;
 import io.fencegate.app.cli.Terminal;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
  * Runs a chaos command inside its private namespaces; see {@link MountNamespace}.
  */
 @Command(name = "inside", description = "Run a chaos command inside a private mount namespace.")
-final class NamespaceMain extends Program {
+final class NamespaceMain extends RootCommand {
     private NamespaceMain() {}
 
     /**

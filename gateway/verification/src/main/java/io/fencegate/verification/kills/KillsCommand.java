@@ -5,7 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
@@ -90,7 +90,7 @@ public final class KillsCommand implements Callable<Integer> {
         final long fromNs = System.nanoTime();
         ComparisonResult result = ComparisonResult.NOTHING;
         int done = 0;
-        try (Stage stage = Stage.open(null, "fencegate-kills-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-kills-");
                 JournalDirectories journals = JournalDirectories.open(directory, "fencegate-kills-");
                 GatewayHost host =
                         new GatewayHost(stage, List.of(Settings.JOURNAL_DURABILITY.name() + "=" + durability))) {

@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.harness.SeedOption;
@@ -133,7 +133,7 @@ public final class NetworkCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.NOT_REACHABLE, "SKIPPED: " + obstacle);
         }
         if (keep != null) {
-            Stage.open(keep, "").close();
+            LocalDeployment.open(keep, "").close();
         }
         return MountNamespace.runIsolated(terminal, spec);
     }

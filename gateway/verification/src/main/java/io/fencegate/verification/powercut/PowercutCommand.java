@@ -5,7 +5,7 @@ import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.JournalDirectories;
 import io.fencegate.verification.harness.MountNamespace;
@@ -105,7 +105,7 @@ public final class PowercutCommand implements Callable<Integer> {
         final List<String> settings = List.of(
                 Settings.JOURNAL_DURABILITY.name() + "=" + durability.name().toLowerCase(Locale.ROOT),
                 Settings.JOURNAL_FREE_FLOOR.name() + "=" + FREE_FLOOR);
-        try (Stage stage = Stage.open(null, "fencegate-powercut-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-powercut-");
                 PluggedDisk disk = new PluggedDisk(stage.directory());
                 JournalDirectories journals = JournalDirectories.open(disk.files(), "journals-");
                 GatewayHost host = new GatewayHost(stage, settings)) {
@@ -129,7 +129,8 @@ public final class PowercutCommand implements Callable<Integer> {
             }
             print(durability, done, rounds, result);
             if (!result.isKept()) {
-                terminal.printError(result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
+                terminal.printError(
+                        result.first() + "; see: fencegate audit " + MountNamespace.rescue(journals.keep()));
             }
             return result.isKept();
         }

@@ -1,6 +1,6 @@
 package io.fencegate.verification.resilience;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.verification.harness.Await;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -159,7 +159,7 @@ final class Act {
         await(system.c(), "queued", queue());
         acquire(a, orders(), leaseMs, 0, true);
         token = await(a, "granted", orders()).number("token");
-        b.order(Facts.of("pulse")
+        b.order(LineMessage.of("pulse")
                 .with("resource", pulse())
                 .with("everyMs", PULSE_INTERVAL_MS)
                 .with("ttlMs", LONG_MS));
@@ -172,7 +172,7 @@ final class Act {
         final long fromNs = System.nanoTime();
         order(writer, "open", orders());
         writer.await("the resource is opened", fromNs, report -> report.is("opened", orders()));
-        writer.order(Facts.of("write").with("resource", orders()).with("everyUs", WRITE_INTERVAL_US));
+        writer.order(LineMessage.of("write").with("resource", orders()).with("everyUs", WRITE_INTERVAL_US));
         awaitWrites(writer, fromNs);
     }
 
@@ -251,7 +251,7 @@ final class Act {
     void finish() {
         finishedNs = System.nanoTime();
         final Diary a = a();
-        a.order(Facts.of("write").with("resource", orders()).with("everyUs", 0));
+        a.order(LineMessage.of("write").with("resource", orders()).with("everyUs", 0));
         Await.until("every offered write has a result", () -> Writes.of(this).untold() == 0);
         order(system.b(), "release", queue());
         await(a, "granted", queue());
@@ -285,12 +285,12 @@ final class Act {
     }
 
     private static void order(final Diary diary, final String word, final String resource) {
-        diary.order(Facts.of(word).with("resource", resource));
+        diary.order(LineMessage.of(word).with("resource", resource));
     }
 
     private static void acquire(
             final Diary diary, final String resource, final long ttlMs, final long waitMs, final boolean keep) {
-        diary.order(Facts.of("acquire")
+        diary.order(LineMessage.of("acquire")
                 .with("resource", resource)
                 .with("ttlMs", ttlMs)
                 .with("waitMs", waitMs)

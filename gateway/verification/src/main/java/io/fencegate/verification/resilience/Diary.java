@@ -2,7 +2,7 @@ package io.fencegate.verification.resilience;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.verification.harness.Await;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ final class Diary {
     }
 
     /** Orders something. @param order without the number of the client, which is added */
-    void order(final Facts order) {
+    void order(final LineMessage order) {
         source.process.send(order.with("client", client).toString());
     }
 
@@ -95,8 +95,8 @@ final class Diary {
         return found[0];
     }
 
-    private List<Facts> lastOf(final long fromNs) {
-        final List<Facts> reports = since(fromNs)
+    private List<LineMessage> lastOf(final long fromNs) {
+        final List<LineMessage> reports = since(fromNs)
                 .filter(report -> !report.is("accepted"))
                 .map(Report::facts)
                 .toList();

@@ -1,7 +1,7 @@
 package io.fencegate.verification.resilience;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.cable.CableDriver;
 import io.fencegate.verification.history.History;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Laboratory implements AutoCloseable {
     }
 
     /** Starts the system. @param stage that ends its processes @param times that things last @return ready */
-    static Laboratory open(final Stage stage, final Times times) {
+    static Laboratory open(final LocalDeployment stage, final Times times) {
         return new Laboratory(Topology.start(stage, times), times);
     }
 

@@ -1,6 +1,6 @@
 package io.fencegate.verification.resilience;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 
 /**
  * One report of a client.
@@ -11,10 +11,10 @@ import io.fencegate.app.process.Facts;
  * @param client number of the client within its process
  * @param facts what it says
  */
-record Report(long atNs, int client, Facts facts) {
+record Report(long atNs, int client, LineMessage facts) {
     /** Reads a report. @param line as the client's process printed it @return the report */
     static Report parse(final String line) {
-        final Facts facts = Facts.parse(line);
+        final LineMessage facts = LineMessage.parse(line);
         return new Report(facts.number("atNs"), (int) facts.number("client"), facts);
     }
 

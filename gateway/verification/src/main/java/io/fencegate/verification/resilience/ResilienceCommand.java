@@ -4,7 +4,7 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class ResilienceCommand implements Callable<Integer> {
         }
         terminal.printNotice("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
         final List<Row> rows = new ArrayList<>();
-        try (Stage stage = Stage.open(keep, "fencegate-chaos-");
+        try (LocalDeployment stage = LocalDeployment.open(keep, "fencegate-chaos-");
                 Laboratory laboratory = Laboratory.open(stage, full ? Times.full() : Times.brief())) {
             for (final Fault fault : faults) {
                 terminal.printNotice("fault " + fault.number() + ": " + fault.title() + " ...");

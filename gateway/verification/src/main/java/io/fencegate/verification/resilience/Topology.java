@@ -3,14 +3,14 @@ package io.fencegate.verification.resilience;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.SharedMemory;
-import io.fencegate.app.launch.StateDirectory;
-import io.fencegate.app.process.Actor;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Facts;
-import io.fencegate.app.process.Role;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LineMessage;
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
+import io.fencegate.app.process.WorkerProcess;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.cable.CableDriver;
@@ -47,7 +47,7 @@ final class Topology implements AutoCloseable {
     private static final long DRIVER_ANSWER_MS = 10_000;
     private static final long NODE_END_MS = 3_000;
 
-    private final Stage stage;
+    private final LocalDeployment stage;
     private final Times times;
     private final Path memory;
     private final Path clientAeron;
@@ -58,17 +58,17 @@ final class Topology implements AutoCloseable {
     private final ServerCluster nodes =
             new ServerCluster("sequencer", NODES, node -> new Server(() -> launchNode(node)), this::nodeAeron);
     private final Server gateway = new Server(this::launchGateway);
-    private Role driver;
+    private ServerProcess driver;
     private long floor;
-    private Actor clientDriver;
-    private Actor client;
-    private Actor rivals;
+    private WorkerProcess clientDriver;
+    private WorkerProcess client;
+    private WorkerProcess rivals;
     private Diary a;
     private Diary impatient;
     private Diary b;
     private Diary c;
 
-    private Topology(final Stage stage, final Times times) {
+    private Topology(final LocalDeployment stage, final Times times) {
         this.stage = stage;
         this.times = times;
         memory = memory();
@@ -82,7 +82,7 @@ final class Topology implements AutoCloseable {
         members = String.join(",", endpoints);
         gatewayRequests = "localhost:" + (first + NODES * MemberEndpoints.PORTS);
         gatewayAnswers = "localhost:" + (first + NODES * MemberEndpoints.PORTS + 1);
-        final Path key = StateDirectory.sealKey(stage.directory());
+        final Path key = DataDirectory.sealKey(stage.directory());
         SealKeyFile.create(key);
         sealKey = Settings.SEAL_KEY_FILE.name() + "=" + key;
     }
@@ -103,7 +103,7 @@ final class Topology implements AutoCloseable {
      * @param times of the laboratory
      * @return the system, which serves
      */
-    static Topology start(final Stage stage, final Times times) {
+    static Topology start(final LocalDeployment stage, final Times times) {
         final Topology topology = new Topology(stage, times);
         topology.startSequencer();
         topology.driver = stage.awaitServer(topology.launch("driver", "driver"));
@@ -216,7 +216,7 @@ final class Topology implements AutoCloseable {
 
     /** The gateway's journal. @return its folder */
     Path journal() {
-        return StateDirectory.journal(stage.directory());
+        return DataDirectory.journal(stage.directory());
     }
 
     /** Starts the media driver of client A, its cable whole. */
@@ -232,14 +232,14 @@ final class Topology implements AutoCloseable {
 
     /** Cuts client A off from everything, or mends that. @param order CUT or MEND */
     void cable(final String order) {
-        clientDriver.send(Facts.of(order));
+        clientDriver.send(LineMessage.of(order));
         clientDriver.process().await(DRIVER_ANSWER_MS);
     }
 
     /** Starts clients anew: A with its own media driver; B and C, in one process, with the gateway's. */
     void startClients() {
         final String sequencer =
-                new Role(node(0), nodes.member(0).awaitReady()).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+                new ServerProcess(node(0), nodes.member(0).awaitReady()).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
         final String udp = "aeron:udp?endpoint=" + gatewayRequests + "|control=" + gatewayAnswers;
         client = stage.startWorker(
                 "client A",
@@ -304,7 +304,7 @@ final class Topology implements AutoCloseable {
     private Path nodeAeron(final int node) {
         final Source source = new Source("laboratory", Map.of(Settings.MEMORY_DIRECTORY.name(), memory.toString()));
         return SharedMemory.of(Configuration.of(Settings.own(), List.of(source)))
-                .deployedNode(StateDirectory.sequencer(stage.directory()), node);
+                .deployedNode(DataDirectory.sequencer(stage.directory()), node);
     }
 
     @Override

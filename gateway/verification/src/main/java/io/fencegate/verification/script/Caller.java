@@ -1,8 +1,8 @@
 package io.fencegate.verification.script;
 
 import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Shapes;
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.lease.LeaseWatch;
@@ -34,7 +34,7 @@ final class Caller implements WatchListener, AutoCloseable {
     }
 
     /** Does what it is ordered, and reports what that threw. @param order with the resource that it is about */
-    void obey(final Facts order) {
+    void obey(final LineMessage order) {
         try {
             final String resource = order.text("resource");
             switch (order.type()) {
@@ -79,16 +79,16 @@ final class Caller implements WatchListener, AutoCloseable {
                 .with("resource", resource)
                 .with("token", revocation.grant().token())
                 .with("revokedToken", revocation.revokedToken())
-                .with("revokedHolder", Shapes.clientId(revocation.revokedHolder())));
+                .with("revokedHolder", Formats.clientId(revocation.revokedHolder())));
     }
 
     /** Begins a report of this client. @param word that says what it is about @return the report */
-    Facts at(final String word) {
+    LineMessage at(final String word) {
         return reporter.at(word).with("client", number);
     }
 
     /** Tells a report. @param report whole */
-    void tell(final Facts report) {
+    void tell(final LineMessage report) {
         reporter.tell(report);
     }
 
@@ -104,7 +104,7 @@ final class Caller implements WatchListener, AutoCloseable {
                 .with("kind", event.kind())
                 .with("revision", event.revision())
                 .with("token", event.token())
-                .with("holder", Shapes.clientId(event.holder())));
+                .with("holder", Formats.clientId(event.holder())));
     }
 
     @Override

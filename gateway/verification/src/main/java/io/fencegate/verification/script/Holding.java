@@ -1,8 +1,8 @@
 package io.fencegate.verification.script;
 
 import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Shapes;
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.error.FencegateException;
@@ -46,7 +46,7 @@ final class Holding implements LeaseListener, AutoCloseable {
     }
 
     /** Does what it is ordered. @param order about this resource */
-    void obey(final Facts order) {
+    void obey(final LineMessage order) {
         switch (order.type()) {
             case "acquire" -> {
                 keeps = Boolean.parseBoolean(order.text("keep"));
@@ -139,12 +139,12 @@ final class Holding implements LeaseListener, AutoCloseable {
     }
 
     /** Begins a report about this resource. @param word that says what it is about @return the report */
-    Facts at(final String word) {
+    LineMessage at(final String word) {
         return caller.at(word).with("resource", resource);
     }
 
     /** Tells a report. @param report whole */
-    void tell(final Facts report) {
+    void tell(final LineMessage report) {
         caller.tell(report);
     }
 
@@ -169,7 +169,7 @@ final class Holding implements LeaseListener, AutoCloseable {
                 .with("token", loss.token())
                 .with("end", loss.end())
                 .with("currentToken", loss.currentToken())
-                .with("currentHolder", Shapes.clientId(loss.currentHolder())));
+                .with("currentHolder", Formats.clientId(loss.currentHolder())));
     }
 
     @Override

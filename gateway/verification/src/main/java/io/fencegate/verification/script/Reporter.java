@@ -1,6 +1,6 @@
 package io.fencegate.verification.script;
 
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.process.LineMessage;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -18,12 +18,12 @@ final class Reporter {
             new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16), false, StandardCharsets.UTF_8);
 
     /** Begins a report of what happens now. @param word that says what @return the report without further values */
-    Facts at(final String word) {
-        return Facts.of(word).with("atNs", System.nanoTime());
+    LineMessage at(final String word) {
+        return LineMessage.of(word).with("atNs", System.nanoTime());
     }
 
     /** Tells a report with the next {@link #flush}. @param report whole */
-    void tell(final Facts report) {
+    void tell(final LineMessage report) {
         out.println(report);
     }
 

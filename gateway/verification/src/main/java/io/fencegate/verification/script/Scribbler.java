@@ -1,8 +1,8 @@
 package io.fencegate.verification.script;
 
 import io.fencegate.app.cli.Failures;
-import io.fencegate.app.cli.Shapes;
-import io.fencegate.app.process.Facts;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.process.LineMessage;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.WriteListener;
 import io.fencegate.client.session.writer.Opened;
@@ -68,7 +68,7 @@ final class Scribbler implements WriteListener {
     private int offer() {
         payload.putLong(0, recordLast + 1);
         // Its time is before the write can be anywhere else.
-        final Facts offered = at("offered");
+        final LineMessage offered = at("offered");
         final long sequence = writer.offer(payload, 0, PAYLOAD_LENGTH);
         if (sequence > 0) {
             codeTold = 0;
@@ -115,7 +115,7 @@ final class Scribbler implements WriteListener {
         tell(told("refused", sequence)
                 .with("verdict", verdict)
                 .with("fenceToken", fenceToken)
-                .with("fenceClientId", Shapes.clientId(fenceClientId)));
+                .with("fenceClientId", Formats.clientId(fenceClientId)));
     }
 
     @Override
@@ -123,7 +123,7 @@ final class Scribbler implements WriteListener {
         tell(told("inDoubt", sequence)
                 .with("verdict", verdict)
                 .with("fenceToken", fenceToken)
-                .with("fenceClientId", Shapes.clientId(fenceClientId)));
+                .with("fenceClientId", Formats.clientId(fenceClientId)));
     }
 
     @Override
@@ -151,7 +151,7 @@ final class Scribbler implements WriteListener {
         tell(at("stopped").with("reason", reason).with("cause", Failures.describe(writer.stopCause())));
     }
 
-    private Facts opened(final String word, final Opened opened) {
+    private LineMessage opened(final String word, final Opened opened) {
         return at(word).with("token", opened.token())
                 .with("sequenceLast", opened.sequenceLast())
                 .with("runningCrc", opened.runningCrc())
@@ -160,7 +160,7 @@ final class Scribbler implements WriteListener {
     }
 
     /** The record of a sequence that is told: it has to be the oldest one of which nothing was told yet. */
-    private Facts told(final String word, final long sequence) {
+    private LineMessage told(final String word, final long sequence) {
         final Offered oldest = untold.poll();
         if (oldest == null || oldest.sequence() != sequence) {
             tell(at("disorder").with("sequence", sequence).with("expected", oldest));
@@ -168,11 +168,11 @@ final class Scribbler implements WriteListener {
         return at(word).with("sequence", sequence).with("record", oldest == null ? 0 : oldest.record());
     }
 
-    private Facts at(final String word) {
+    private LineMessage at(final String word) {
         return holding.at(word);
     }
 
-    private void tell(final Facts report) {
+    private void tell(final LineMessage report) {
         holding.tell(report);
     }
 }

@@ -1,8 +1,8 @@
 package io.fencegate.verification.script;
 
-import io.fencegate.app.cli.Shapes;
-import io.fencegate.app.process.Facts;
-import io.fencegate.app.process.Orders;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.process.LineMessage;
+import io.fencegate.app.process.RequestReader;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.WriterConfig;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class ScriptedClient {
         final Reporter reporter = new Reporter();
         final List<Caller> callers = new ArrayList<>();
         try {
-            final Facts ready = Facts.of("ready");
+            final LineMessage ready = LineMessage.of("ready");
             final String[] writeTimeoutsMs = args[4].split(",");
             for (int i = 0; i < writeTimeoutsMs.length; i++) {
                 final ClientConfig config = ClientConfig.of(args[0])
@@ -49,21 +49,21 @@ public final class ScriptedClient {
                         .withWriter(WriterConfig.DEFAULT.withWriteTimeout(
                                 TimeUnit.MILLISECONDS.toNanos(Long.parseLong(writeTimeoutsMs[i]))));
                 callers.add(new Caller(i, config, reporter));
-                ready.with("clientId" + i, Shapes.clientId(config.clientId()));
+                ready.with("clientId" + i, Formats.clientId(config.clientId()));
             }
             reporter.tell(ready);
             reporter.flush();
-            serve(Orders.of(System.in), callers, reporter);
+            serve(RequestReader.of(System.in), callers, reporter);
         } finally {
             CloseHelper.quietCloseAll(callers);
         }
     }
 
-    private static void serve(final Orders orders, final List<Caller> callers, final Reporter reporter)
+    private static void serve(final RequestReader orders, final List<Caller> callers, final Reporter reporter)
             throws InterruptedException {
         while (!orders.hasEnded()) {
             int work = 0;
-            final Facts order = orders.take(0);
+            final LineMessage order = orders.take(0);
             if (order != null) {
                 work++;
                 callers.get((int) order.number("client")).obey(order);

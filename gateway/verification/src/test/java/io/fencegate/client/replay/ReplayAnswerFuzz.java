@@ -10,7 +10,7 @@ public final class ReplayAnswerFuzz {
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final Listener listener = new Listener();
-        final ReplayAnswers answers = listener.as(ReplayAnswers.class);
+        final ReplayResponseHandler answers = listener.as(ReplayResponseHandler.class);
         new ReplayAdapter(answers, verdict -> answers.onEnded(verdict, 0))
                 .onFragment(new UnsafeBuffer(bytes), 0, bytes.length, null);
         listener.mustHaveHeardOnce();

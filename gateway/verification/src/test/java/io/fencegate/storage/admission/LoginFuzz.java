@@ -20,7 +20,7 @@ public final class LoginFuzz {
     private static final Principal ALICE = new Principal("alice");
     private static final int COUNTERS_LENGTH = 1 << 16;
     private static final GatewayCounters COUNTERS = counters();
-    private static final Logins LOGINS = new Logins(
+    private static final LoginContext LOGINS = new LoginContext(
             CredentialBook.NONE.with(
                     ALICE,
                     LoginVerifier.of(

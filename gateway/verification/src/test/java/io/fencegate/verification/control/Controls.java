@@ -8,7 +8,7 @@ import java.util.List;
 final class Controls {
     private static final String LEDGER = "io.fencegate.journal.recovery.FenceLedger";
     private static final String FENCES = "io.fencegate.core.fence.OffHeapFenceTable";
-    private static final String SUCCESSION = "io.fencegate.core.lease.Succession";
+    private static final String SUCCESSION = "io.fencegate.core.lease.ActiveLeases";
     private static final String TOKENS = "io.fencegate.core.lease.order.TokenSequence";
     private static final String CLOCK = "io.fencegate.core.lease.order.LogClock";
     private static final String FLOW = "io.fencegate.storage.flow.RequestProcessor";
@@ -108,7 +108,7 @@ final class Controls {
                     "STATE",
                     24,
                     300,
-                    Patch.body("io.fencegate.core.lease.LeaseState$Restorer", "onResponse", "{ }")),
+                    Patch.body("io.fencegate.core.lease.LeaseMachineState$Restorer", "onResponse", "{ }")),
             Control.of(
                     "a snapshot's live keys are not taken over",
                     "STATE",
@@ -120,7 +120,7 @@ final class Controls {
                     "STATE",
                     1,
                     300,
-                    Patch.body("io.fencegate.sequencer.charter.Founding", "restore", "{ }")),
+                    Patch.body("io.fencegate.sequencer.bootstrap.BootstrapTracker", "restore", "{ }")),
             Control.of(
                     "at level disk a write is acknowledged before its sync",
                     "S5",
@@ -177,7 +177,7 @@ final class Controls {
                     Patch.after(
                             SUCCESSION,
                             "handOver",
-                            "{ io.fencegate.core.lease.Request second = (io.fencegate.core.lease.Request) $1.queue().first();"
+                            "{ io.fencegate.core.lease.RequestEntry second = (io.fencegate.core.lease.RequestEntry) $1.queue().first();"
                                     + " if (second != null) { handOver($1, second, $3); } }")),
             Control.of(
                     "recovery ignores the fence log",

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.verification.TestForm;
 import java.util.EnumMap;
@@ -44,7 +44,7 @@ class FloodsIT {
     void aFloodIsRefusedByNameAndLeavesTheNeighbourItsWritesAndTheJournalItsSpace() {
         final Map<Flood, FloodRow> rows = new EnumMap<>(Flood.class);
         final Optional<String> refusal;
-        try (Stage stage = Stage.open(null, "fencegate-floods-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-floods-");
                 FloodedGateway gateway = new FloodedGateway(stage)) {
             refusal = lendCores(gateway);
             gateway.warmUp(FLOODS);

@@ -2,7 +2,7 @@ package io.fencegate.verification.fuzz;
 
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.ConfigurationException;
-import io.fencegate.app.config.Contradictions;
+import io.fencegate.app.config.ConfigurationValidator;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ public final class ConfigurationFuzz {
         final List<String> lines =
                 new String(bytes, StandardCharsets.UTF_8).lines().toList();
         try {
-            Contradictions.check(Configuration.of(Settings.all(), List.of(Source.texts("--set", lines))));
+            ConfigurationValidator.check(Configuration.of(Settings.all(), List.of(Source.texts("--set", lines))));
         } catch (final ConfigurationException mistake) {
             if (mistake.getMessage().isBlank()) {
                 throw new AssertionError("refused without a reason: " + lines, mistake);

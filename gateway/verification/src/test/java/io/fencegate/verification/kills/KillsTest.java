@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.TestForm;
 import io.fencegate.verification.harness.load.ComparisonResult;
 import io.fencegate.verification.harness.load.CrashRounds;
@@ -40,7 +40,7 @@ class KillsTest {
     @MethodSource("durabilities")
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
     void whatWasAcknowledgedIsThereOnce(final String durability) {
-        try (Stage stage = Stage.open(null, "fencegate-kills-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-kills-");
                 GatewayHost host = new GatewayHost(stage, List.of("journal.durability=" + durability))) {
             final ComparisonResult result =
                     new CrashRounds(host, host::kill, SEED).survive(temporary.resolve("journal"), ROUNDS);
@@ -55,7 +55,7 @@ class KillsTest {
     @Tag("full")
     void aJournalThatLostItsEndIsFoundOut() {
         final Path journal = temporary.resolve("journal");
-        try (Stage stage = Stage.open(null, "fencegate-kills-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-kills-");
                 GatewayHost host = new GatewayHost(stage, List.of())) {
             final Runnable killAndForget = () -> {
                 host.kill();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.MountNamespace;
 import io.fencegate.verification.harness.load.Workload;
@@ -24,7 +24,7 @@ class WornDiskTest {
         assumeTrue(
                 obstacle == null, () -> "SKIPPED, no disk was worn: this machine does not let us mount: " + obstacle);
         final List<String> settings = List.of("journal.durability=disk", "journal.free.floor=8m");
-        try (Stage stage = Stage.open(null, "fencegate-worn-");
+        try (LocalDeployment stage = LocalDeployment.open(null, "fencegate-worn-");
                 PluggedDisk disk = new PluggedDisk(stage.directory());
                 GatewayHost host = new GatewayHost(stage, settings);
                 Workload workload = new Workload(host.aeronDirectory(), host.key(), 1, 16)) {

@@ -2,7 +2,7 @@ package io.fencegate.verification.resilience;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.TestForm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class ResilienceTest {
     private static final Set<Integer> SHORT_FORM = Set.of(1, 5, 7);
 
     private final List<String> table = new ArrayList<>(ResilienceTable.head());
-    private Stage stage;
+    private LocalDeployment stage;
     private Laboratory laboratory;
 
     static Stream<Fault> faults() {
@@ -39,7 +39,7 @@ class ResilienceTest {
     @BeforeAll
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
     void open() {
-        stage = Stage.open(null, "fencegate-chaos-");
+        stage = LocalDeployment.open(null, "fencegate-chaos-");
         laboratory = Laboratory.open(stage, Times.brief());
     }
 

@@ -3,7 +3,7 @@ package io.fencegate.verification.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.core.grant.Ticket;
 import io.fencegate.core.grant.Token;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ class ReleasedDataTest {
 
     @Test
     void journalSnapshotLogTicketsKeyAndCredentialsStillWork() throws Exception {
-        try (Stage stage = Stage.open(directory, "unused")) {
+        try (LocalDeployment stage = LocalDeployment.open(directory, "unused")) {
             Programs.run("tar", "xzf", "released/data.tar.gz", "--no-same-owner", "-C", directory.toString());
             final Path users = directory.resolve("users");
             stage.startServer(

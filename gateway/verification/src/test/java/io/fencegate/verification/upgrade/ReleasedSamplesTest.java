@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fencegate.app.process.Role;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.client.file.FencedFile;
 import io.fencegate.client.file.FencedFileStore;
 import io.fencegate.client.file.FileVersion;
@@ -30,11 +30,11 @@ class ReleasedSamplesTest {
     @TempDir
     private Path directory;
 
-    private Stage stage;
+    private LocalDeployment stage;
 
     @BeforeEach
     void openStage() {
-        stage = Stage.open(directory, "unused");
+        stage = LocalDeployment.open(directory, "unused");
     }
 
     @AfterEach
@@ -47,7 +47,7 @@ class ReleasedSamplesTest {
         unpack("journal");
         assertRecords("records.csv", directory);
 
-        final Role up = up("--nodes=1", "--floor=0");
+        final ServerProcess up = up("--nodes=1", "--floor=0");
 
         assertEquals("second\n", call("", "read", "again"));
         assertRefused("STALE_TOKEN", "late", "write", "again", "--ticket", ticket("again"));
@@ -66,7 +66,7 @@ class ReleasedSamplesTest {
             assertRecords("records.csv", member);
         }
 
-        final Role up = up("--nodes=3", "--gateways=3");
+        final ServerProcess up = up("--nodes=3", "--gateways=3");
 
         assertChurnGoesOn(10);
         up.process().close();
@@ -200,7 +200,7 @@ class ReleasedSamplesTest {
                 "tar", "xzf", "released/ba6cda11/" + sample + ".tar.gz", "--no-same-owner", "-C", directory.toString());
     }
 
-    private Role up(final String... options) {
+    private ServerProcess up(final String... options) {
         final Stream<String> common = Stream.of("up", "--set=fences.capacity=4", "--set=journal.segment.length=1m");
         return stage.startServer("up", Stream.concat(common, Stream.of(options)).toArray(String[]::new));
     }

@@ -8,15 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.app.Fencegate;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.GatewayDirectory;
 import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Role;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.sequencer.FreePorts;
 import io.fencegate.sequencer.MemberEndpoints;
-import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.verification.harness.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,15 +52,15 @@ class RollingUpgradeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path dataAndLogs;
 
-    private Stage stage;
+    private LocalDeployment stage;
     private String members;
     private String gatewayMembers;
     private ChildProcess load;
 
     @BeforeEach
     void prepare() {
-        stage = Stage.open(dataAndLogs, "unused");
-        SealKeyFile.create(StateDirectory.sealKey(stage.directory()));
+        stage = LocalDeployment.open(dataAndLogs, "unused");
+        SealKeyFile.create(DataDirectory.sealKey(stage.directory()));
     }
 
     @AfterEach
@@ -75,8 +75,8 @@ class RollingUpgradeTest {
         final ChildProcess[] nodes =
                 IntStream.range(0, NODES).mapToObj(node -> node(true, node)).toArray(ChildProcess[]::new);
         final String endpoints = stage.awaitServer(nodes[0]).endpoint(Settings.CLIENT_SEQUENCER_ENDPOINTS);
-        final Role driver = stage.awaitServer(role(true, "driver"));
-        final Role gateway = stage.awaitServer(role(true, "gateway", "--floor=0"));
+        final ServerProcess driver = stage.awaitServer(role(true, "driver"));
+        final ServerProcess gateway = stage.awaitServer(role(true, "gateway", "--floor=0"));
         final String aeron = driver.endpoint(Settings.CLIENT_AERON_DIRECTORY);
         load = launch("load", true, List.of(ReleasedLoad.class.getName(), aeron, endpoints, "aeron:ipc", "false"));
         progress("go");
@@ -194,11 +194,11 @@ class RollingUpgradeTest {
         return lines;
     }
 
-    private Role ready(final ChildProcess process) {
-        return new Role(process, process.await(TIMEOUT_MS));
+    private ServerProcess ready(final ChildProcess process) {
+        return new ServerProcess(process, process.await(TIMEOUT_MS));
     }
 
-    private Role awaitAll(final ChildProcess[] processes) {
+    private ServerProcess awaitAll(final ChildProcess[] processes) {
         return Stream.of(processes).map(this::ready).toList().get(0);
     }
 
@@ -250,7 +250,7 @@ class RollingUpgradeTest {
                 "--attached",
                 "--dir=" + stage.directory(),
                 memory(),
-                "--set=seal.key.file=" + StateDirectory.sealKey(stage.directory())));
+                "--set=seal.key.file=" + DataDirectory.sealKey(stage.directory())));
         return launch(Stream.of(args).limit(2).collect(Collectors.joining()), isReleased, main);
     }
 

@@ -47,8 +47,8 @@ public final class LiveLimits {
      */
     public LeaseVerdict change(final LimitChange change) {
         if (revision > 0 && change.clientId() == lastClientId && change.requestId() == lastRequestId) {
-            final boolean isSame =
-                    change.revisionExpected() == revision - 1 && change.values().equals(LeaseLimit.all(current::valueOf));
+            final boolean isSame = change.revisionExpected() == revision - 1
+                    && change.values().equals(LeaseLimit.all(current::valueOf));
             return isSame ? null : LeaseVerdict.REQUEST_MISMATCH;
         }
         if (change.revisionExpected() != revision) {

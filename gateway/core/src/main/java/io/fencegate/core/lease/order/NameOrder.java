@@ -1,6 +1,6 @@
 package io.fencegate.core.lease.order;
 
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -29,7 +29,7 @@ public final class NameOrder {
     }
 
     /** Returns whether a name equals the command's name. */
-    public static boolean isSame(final DirectBuffer name, final LeaseCommand command) {
+    public static boolean isSame(final DirectBuffer name, final DecodedCommand command) {
         return isSame(name, command.nameBuffer(), command.nameOffset(), command.nameLength());
     }
 
@@ -44,7 +44,7 @@ public final class NameOrder {
     }
 
     /** Copies a command's name into a new buffer. */
-    public static DirectBuffer copy(final LeaseCommand command) {
+    public static DirectBuffer copy(final DecodedCommand command) {
         return copy(command.nameBuffer(), command.nameOffset(), command.nameLength());
     }
 

@@ -1,6 +1,6 @@
 package io.fencegate.core.lease.order;
 
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import org.agrona.DirectBuffer;
 
 /**
@@ -12,10 +12,10 @@ import org.agrona.DirectBuffer;
 public final class NamePool {
     private static final int[] SLOT_LENGTHS = {32, 64, 128};
 
-    private final Name[] free = new Name[SLOT_LENGTHS.length];
+    private final PooledName[] free = new PooledName[SLOT_LENGTHS.length];
 
     /** Copies a command's name into a pooled buffer, whose reference count is 0. */
-    public Name copy(final LeaseCommand command) {
+    public PooledName copy(final DecodedCommand command) {
         return copy(command.nameBuffer(), command.nameOffset(), command.nameLength());
     }
 
@@ -24,12 +24,12 @@ public final class NamePool {
      *
      * @throws IllegalArgumentException if it is longer than 128 bytes
      */
-    public Name copy(final DirectBuffer buffer, final int offset, final int length) {
+    public PooledName copy(final DirectBuffer buffer, final int offset, final int length) {
         final int sizeClass = sizeClassOf(length);
-        final Name pooled = free[sizeClass];
-        final Name name;
+        final PooledName pooled = free[sizeClass];
+        final PooledName name;
         if (pooled == null) {
-            name = new Name(this, SLOT_LENGTHS[sizeClass]);
+            name = new PooledName(this, SLOT_LENGTHS[sizeClass]);
         } else {
             name = pooled;
             free[sizeClass] = pooled.nextFree();
@@ -40,7 +40,7 @@ public final class NamePool {
     }
 
     /** Takes back a name that has no references left. */
-    void recycle(final Name name) {
+    void recycle(final PooledName name) {
         final int sizeClass = sizeClassOf(name.slotLength());
         name.nextFree(free[sizeClass]);
         free[sizeClass] = name;

@@ -206,8 +206,8 @@ public final class NameTree<E extends NameTree.Node<E>> {
         return node;
     }
 
-    /** The base class of elements. While an element is in no tree, it may be in a {@link Chain}. */
-    public abstract static class Node<E extends Node<E>> extends Chain.Link<E> {
+    /** The base class of elements. While an element is in no tree, it may be in a {@link IntrusiveList}. */
+    public abstract static class Node<E extends Node<E>> extends IntrusiveList.Link<E> {
         E left;
         E right;
         E parent;

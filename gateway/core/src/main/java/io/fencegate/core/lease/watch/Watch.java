@@ -1,7 +1,7 @@
 package io.fencegate.core.lease.watch;
 
 import io.fencegate.core.access.Principal;
-import io.fencegate.core.lease.order.Chain;
+import io.fencegate.core.lease.order.IntrusiveList;
 import org.agrona.DirectBuffer;
 
 /**
@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>Only its {@link WatchTable} changes it. Not thread-safe.
  */
-public final class Watch extends Chain.Link<Watch> {
+public final class Watch extends IntrusiveList.Link<Watch> {
     private final long number;
     private final long clientId;
     private final long requestId;

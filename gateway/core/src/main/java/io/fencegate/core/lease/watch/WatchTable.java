@@ -3,9 +3,9 @@ package io.fencegate.core.lease.watch;
 import io.fencegate.core.access.Principal;
 import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LiveLimits;
-import io.fencegate.core.lease.order.Chain;
+import io.fencegate.core.lease.order.IntrusiveList;
 import io.fencegate.core.lease.order.NameOrder;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -18,14 +18,14 @@ import org.agrona.DirectBuffer;
  */
 public final class WatchTable {
     private final LiveLimits limits;
-    private final LeaseEvents events;
-    private final Chain<Watch> watches = new Chain<>();
-    private final LeaseEvent event = new LeaseEvent();
+    private final WatchEventSink events;
+    private final IntrusiveList<Watch> watches = new IntrusiveList<>();
+    private final WatchEvent event = new WatchEvent();
     private long numberLast;
     private long revision;
     private long eventsSent;
 
-    public WatchTable(final LiveLimits limits, final LeaseEvents events) {
+    public WatchTable(final LiveLimits limits, final WatchEventSink events) {
         this.limits = limits;
         this.events = events;
     }
@@ -39,7 +39,7 @@ public final class WatchTable {
      * @return null on success; otherwise {@code NOT_ALLOWED} (the watch is another principal's),
      *     {@code REQUEST_MISMATCH}, {@code REQUEST_TOO_OLD} or {@code TOO_MANY_WATCHES}
      */
-    public LeaseVerdict watch(final LeaseCommand command, final long sessionId) {
+    public LeaseVerdict watch(final DecodedCommand command, final long sessionId) {
         final Watch known = find(command.clientId(), command.requestId());
         if (known != null && !known.principal().equals(command.principal())) {
             return LeaseVerdict.NOT_ALLOWED;
@@ -159,7 +159,7 @@ public final class WatchTable {
      * @param command the watch's client ID, request ID and principal, with its prefix as the name
      * @throws IllegalStateException if the watch is a duplicate or out of order
      */
-    public void restore(final long number, final LeaseCommand command, final long sessionId) {
+    public void restore(final long number, final DecodedCommand command, final long sessionId) {
         if (find(command.clientId(), command.requestId()) != null) {
             throw new IllegalStateException("duplicate watch: " + command.requestId());
         }
@@ -187,7 +187,7 @@ public final class WatchTable {
         return sessionWatches < limits.current().watchesPerSession();
     }
 
-    private Watch add(final long number, final LeaseCommand command, final long sessionId) {
+    private Watch add(final long number, final DecodedCommand command, final long sessionId) {
         final Watch watch = new Watch(
                 number,
                 command.clientId(),

@@ -22,15 +22,15 @@ final class NamePoolTest {
 
     @Test
     void aSlotServesAnotherNameOnceTheLastHolderLetGo() {
-        final Name first = name('a', 33).retain().retain();
+        final PooledName first = name('a', 33).retain().retain();
         first.release();
-        final Name second = name('b', 33).retain();
+        final PooledName second = name('b', 33).retain();
         assertNotSame(first, second);
         assertHolds(first, 'a', 33);
 
         first.release();
 
-        final Name third = name('c', 64);
+        final PooledName third = name('c', 64);
         assertSame(first, third);
         assertHolds(third, 'c', 64);
         assertHolds(second, 'b', 33);
@@ -39,10 +39,10 @@ final class NamePoolTest {
     @Test
     void namesThatAreHeldKeepTheirBytesWhateverComesAndGoes() {
         final Random random = new Random(3);
-        final List<Name> held = new ArrayList<>();
+        final List<PooledName> held = new ArrayList<>();
         final List<Integer> lengths = new ArrayList<>();
         final List<Character> letters = new ArrayList<>();
-        final Set<Name> slots = Collections.newSetFromMap(new IdentityHashMap<>());
+        final Set<PooledName> slots = Collections.newSetFromMap(new IdentityHashMap<>());
         for (int step = 0; step < 20_000; step++) {
             if (held.size() < 50 && (held.isEmpty() || random.nextBoolean())) {
                 final int length = random.nextInt(129);
@@ -65,13 +65,13 @@ final class NamePoolTest {
         assertThrows(IllegalArgumentException.class, () -> pool.copy(borrowed, 0, 129));
     }
 
-    private Name name(final char letter, final int length) {
+    private PooledName name(final char letter, final int length) {
         borrowed.setMemory(0, borrowed.capacity(), (byte) '?');
         borrowed.setMemory(3, length, (byte) letter);
         return pool.copy(borrowed, 3, length);
     }
 
-    private static void assertHolds(final Name name, final char letter, final int length) {
+    private static void assertHolds(final PooledName name, final char letter, final int length) {
         assertEquals(String.valueOf(letter).repeat(length), name.getStringWithoutLengthAscii(0, name.capacity()));
     }
 }

@@ -3,8 +3,8 @@ package io.fencegate.verification.combined.system;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.app.process.ChildProcess;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.server.SupervisedServer;
@@ -40,7 +40,7 @@ public final class Product {
     public Product(final Installation installation, final Path root) {
         this.installation = installation;
         this.root = root;
-        SealKeyFile.create(StateDirectory.sealKey(root));
+        SealKeyFile.create(DataDirectory.sealKey(root));
     }
 
     /** Returns the directory that holds all files. */
@@ -62,7 +62,7 @@ public final class Product {
     /** Returns a stopped server, which is supervised from now on. */
     SupervisedServer server(
             final String name, final List<?> args, final List<String> options, final List<String> firstStartOptions) {
-        final List<String> key = List.of("--set", Settings.SEAL_KEY_FILE.name() + "=" + StateDirectory.sealKey(root));
+        final List<String> key = List.of("--set", Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(root));
         final List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(launcher(Stream.of(args, options, key).flatMap(List::stream)));
         final SupervisedServer server = new SupervisedServer(name, root.resolve("log"), command, firstStartOptions);

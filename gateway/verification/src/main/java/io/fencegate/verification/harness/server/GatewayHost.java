@@ -8,11 +8,11 @@ import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.Drivers;
 import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.Stage;
+import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.core.grant.SealKey;
 import io.fencegate.verification.harness.Await;
 import java.io.File;
@@ -39,7 +39,7 @@ public final class GatewayHost implements AutoCloseable {
     /** A gateway that lives for a second is gone before the optimising compiler has paid. */
     private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
 
-    private final Stage stage;
+    private final LocalDeployment stage;
     private final MediaDriver driver;
     private final MappedByteBuffer driverFile;
     private final SealKey key;
@@ -57,10 +57,10 @@ public final class GatewayHost implements AutoCloseable {
      * @param stage that ends the gateways
      * @param settings of the gateways, as {@code name=value}
      */
-    public GatewayHost(final Stage stage, final List<String> settings) {
+    public GatewayHost(final LocalDeployment stage, final List<String> settings) {
         this.stage = stage;
         flags.add(QUICK_COMPILER_ONLY);
-        final Path keyFile = StateDirectory.sealKey(stage.directory());
+        final Path keyFile = DataDirectory.sealKey(stage.directory());
         key = SealKeyFile.create(keyFile);
         this.settings.addAll(settings);
         this.settings.add(Settings.JOURNAL_SEGMENT_LENGTH.name() + "=" + SEGMENT_LENGTH);

@@ -5,11 +5,11 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
-import io.fencegate.app.launch.Assembly;
-import io.fencegate.app.launch.FailStop;
+import io.fencegate.app.launch.Components;
 import io.fencegate.app.launch.Gateways;
-import io.fencegate.app.launch.Lifetime;
+import io.fencegate.app.launch.ProcessHalt;
 import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.app.launch.ShutdownSignal;
 import io.fencegate.journal.Floor;
 import io.fencegate.storage.Gateway;
 import java.io.BufferedReader;
@@ -52,7 +52,7 @@ final class StandbyGateway {
      * @throws IOException if standard input cannot be read
      */
     public static void main(final String[] args) throws IOException {
-        FailStop.haltOnUncaughtException();
+        ProcessHalt.haltOnUncaughtException();
         final List<String> settings = new ArrayList<>(Arrays.asList(args).subList(2, args.length));
         System.out.println(STANDBY);
         final String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
@@ -61,8 +61,8 @@ final class StandbyGateway {
         }
         final Floor floor = line.startsWith(OLD) ? Floor.UNTOLD : Floor.NONE;
         settings.add(Settings.JOURNAL_DIRECTORY.name() + "=" + line.substring(line.indexOf(' ') + 1));
-        try (Lifetime lifetime = Lifetime.install();
-                Assembly assembly = new Assembly(lifetime::isRequested)) {
+        try (ShutdownSignal lifetime = ShutdownSignal.install();
+                Components assembly = new Components(lifetime::isRequested)) {
             lifetime.requestAtEndOf(System.in);
             serve(
                     Configuration.of(Settings.own(), List.of(Source.texts("laboratory", settings))),
@@ -73,12 +73,12 @@ final class StandbyGateway {
                 lifetime.await();
             }
         } catch (final CommandException refused) {
-            FailStop.halt(refused.exitCode(), "the gateway does not start:", refused);
+            ProcessHalt.halt(refused.exitCode(), "the gateway does not start:", refused);
         }
     }
 
     private static void serve(
-            final Configuration configuration, final Floor floor, final String[] args, final Assembly assembly) {
+            final Configuration configuration, final Floor floor, final String[] args, final Components assembly) {
         final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
         final Gateway gateway =
                 Gateways.launch(configuration, Path.of(args[0]), args[1], keys, floor, Terminal.ofProcess(), assembly);

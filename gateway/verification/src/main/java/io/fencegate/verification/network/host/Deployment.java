@@ -1,8 +1,8 @@
 package io.fencegate.verification.network.host;
 
 import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
-import io.fencegate.app.launch.StateDirectory;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.harness.server.RaftStatus;
@@ -45,7 +45,7 @@ public final class Deployment {
         mountRoot();
         network = new Network(size);
         installation = new Installation(ROOT.resolve("product"));
-        SealKeyFile.create(StateDirectory.sealKey(ROOT));
+        SealKeyFile.create(DataDirectory.sealKey(ROOT));
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));
         }
@@ -76,7 +76,7 @@ public final class Deployment {
 
     private List<String> options(final Service service, final Map<String, String> overrides) {
         final Map<String, String> settings = new TreeMap<>();
-        settings.put(Settings.SEAL_KEY_FILE.name(), StateDirectory.sealKey(ROOT).toString());
+        settings.put(Settings.SEAL_KEY_FILE.name(), DataDirectory.sealKey(ROOT).toString());
         settings.put(service + ".members", join(host -> service.endpoint(host, 0)));
         // With the defaults, a light load would never lead to a snapshot or a purge.
         settings.put(service + ".snapshot.length", "1m");

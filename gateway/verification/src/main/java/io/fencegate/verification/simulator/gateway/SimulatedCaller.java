@@ -4,9 +4,9 @@ import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
-import io.fencegate.storage.flow.Caller;
-import io.fencegate.storage.flow.Intake;
+import io.fencegate.storage.flow.RequestFilter;
 import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.storage.flow.SessionConnection;
 import io.fencegate.storage.session.Session;
 import io.fencegate.storage.session.SessionEnd;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ import java.util.ArrayDeque;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One client as the simulated line turns to it: its requests as they arrived, its session, and the way back. One thread. */
-final class SimulatedCaller implements Caller {
+final class SimulatedCaller implements SessionConnection {
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private final OpenRequest open = new OpenRequest();
     private final WriteRequest write = new WriteRequest();
@@ -46,7 +46,7 @@ final class SimulatedCaller implements Caller {
     }
 
     @Override
-    public int poll(final int limit, final Intake intake) {
+    public int poll(final int limit, final RequestFilter intake) {
         int count = 0;
         while (count < Math.min(limit, frontEnd.requestsPerTurn())
                 && session.isRead()

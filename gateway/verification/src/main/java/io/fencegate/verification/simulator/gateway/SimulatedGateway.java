@@ -2,7 +2,7 @@ package io.fencegate.verification.simulator.gateway;
 
 import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
-import io.fencegate.storage.flow.LawParts;
+import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.recovery.FenceRecovery;
 import io.fencegate.storage.session.Answer;
@@ -158,8 +158,8 @@ public final class SimulatedGateway extends Actor {
         }
 
         sealer = Sealer.of(settings.keys().read());
-        final LawParts parts =
-                new LawParts(fences, sealer, journal, journal, settings.disk().isSyncedFirst());
+        final RulesContext parts = new RulesContext(
+                fences, sealer, journal, journal, settings.disk().isSyncedFirst());
         frontEnd.serve(
                 new ServingRules(parts, settings.sessions(), frontEnd.responses(), frontEnd.verdicts()), clockNs());
         isServing = true;

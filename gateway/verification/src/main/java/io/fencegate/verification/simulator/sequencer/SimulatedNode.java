@@ -2,8 +2,8 @@ package io.fencegate.verification.simulator.sequencer;
 
 import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
-import io.fencegate.sequencer.charter.Charter;
-import io.fencegate.sequencer.charter.FeatureLevel;
+import io.fencegate.sequencer.bootstrap.BootstrapConfig;
+import io.fencegate.sequencer.bootstrap.FeatureLevel;
 import io.fencegate.sequencer.counters.CounterMirror;
 import io.fencegate.sequencer.counters.SequencerCounters;
 import io.fencegate.sequencer.login.Admission;
@@ -82,7 +82,7 @@ final class SimulatedNode extends Actor {
         // Node 0 never proposes a level, so runs switch at their start, in their middle, or not at all.
         counters.onFeatureLevelOfAll(index == 0 ? FeatureLevel.INITIAL : FeatureLevel.SUPPORTED);
         service = new SequencerService(
-                new Charter(settings.nodes(), settings.tickMs(), settings.limits()),
+                new BootstrapConfig(settings.nodes(), settings.tickMs(), settings.limits()),
                 settings.keys(),
                 counters,
                 new CounterMirror(index, Admission.SESSIONS_MAX_DEFAULT, counters));

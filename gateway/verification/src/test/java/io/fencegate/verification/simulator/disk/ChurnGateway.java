@@ -8,7 +8,7 @@ import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceLogAudit;
 import io.fencegate.journal.recovery.FenceState;
-import io.fencegate.storage.flow.LawParts;
+import io.fencegate.storage.flow.RulesContext;
 import io.fencegate.storage.flow.ServingRules;
 import io.fencegate.storage.flow.Tally;
 import io.fencegate.storage.recovery.FenceRecovery;
@@ -31,7 +31,7 @@ final class ChurnGateway implements AutoCloseable, Tally, DiskListener {
     void start(final Outlet responses) {
         fences.raiseFloor(journal.start(0, new FenceRecovery(fences, "simulated", false, () -> {})));
         rules = new ServingRules(
-                new LawParts(fences, Sealer.none(), journal, journal, isSynced),
+                new RulesContext(fences, Sealer.none(), journal, journal, isSynced),
                 SessionLimits.DEFAULT,
                 responses,
                 this);

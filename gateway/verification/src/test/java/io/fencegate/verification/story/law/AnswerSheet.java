@@ -2,15 +2,15 @@ package io.fencegate.verification.story.law;
 
 import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
-import io.fencegate.core.lease.command.LeaseAnswers;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.LeaseResponseSink;
 import io.fencegate.verification.story.Told;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /** Keeps the latest answer to each request of a lease table. One thread. */
-final class AnswerSheet implements LeaseAnswers {
+final class AnswerSheet implements LeaseResponseSink {
     private record Request(long clientId, long requestId) {}
 
     private final Map<Request, Told> answers = new HashMap<>();
@@ -95,7 +95,7 @@ final class AnswerSheet implements LeaseAnswers {
 
     @Override
     public void onDescribed(
-            final LeaseCommand command,
+            final DecodedCommand command,
             final long holder,
             final long token,
             final long ttlMs,

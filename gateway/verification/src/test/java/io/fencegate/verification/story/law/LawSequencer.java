@@ -1,15 +1,15 @@
 package io.fencegate.verification.story.law;
 
-import io.fencegate.core.lease.LeaseState;
+import io.fencegate.core.lease.LeaseMachineState;
 import io.fencegate.core.lease.LeaseTable;
-import io.fencegate.core.lease.command.LeaseCommand;
+import io.fencegate.core.lease.command.DecodedCommand;
 import io.fencegate.core.lease.command.LeaseLimits;
 import io.fencegate.core.lease.command.LiveLimits;
 import io.fencegate.core.lease.order.LogClock;
 import io.fencegate.core.lease.order.TokenSequence;
-import io.fencegate.core.lease.watch.LeaseEvent;
-import io.fencegate.core.lease.watch.LeaseEvents;
 import io.fencegate.core.lease.watch.Watch;
+import io.fencegate.core.lease.watch.WatchEvent;
+import io.fencegate.core.lease.watch.WatchEventSink;
 import io.fencegate.verification.story.Call;
 import io.fencegate.verification.story.Told;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +24,12 @@ final class LawSequencer {
     private static final int WORK_MAX = 100;
 
     /** Stories watch nothing. */
-    private static final LeaseEvents NOBODY = new LeaseEvents() {
+    private static final WatchEventSink NOBODY = new WatchEventSink() {
         @Override
         public void onWatching(final Watch watch, final long revision) {}
 
         @Override
-        public void onEvent(final Watch watch, final LeaseEvent event) {}
+        public void onEvent(final Watch watch, final WatchEvent event) {}
 
         @Override
         public void onWatchEnded(final Watch watch) {}
@@ -39,8 +39,8 @@ final class LawSequencer {
 
     private final AnswerSheet answers = new AnswerSheet();
     private final Map<String, Waiting> waits = new HashMap<>();
-    private LeaseState state = nothing();
-    private LeaseState beforeLastGrant = state;
+    private LeaseMachineState state = nothing();
+    private LeaseMachineState beforeLastGrant = state;
     private long term;
     private long timestampMs = 1;
     private long requestIdLast;
@@ -60,9 +60,9 @@ final class LawSequencer {
     }
 
     Told call(final long clientId, final Call call) {
-        final LeaseState before = copy();
+        final LeaseMachineState before = copy();
         final long serialBefore = state.tokens().serial();
-        final LeaseCommand command =
+        final DecodedCommand command =
                 command(clientId, call.resource()).arguments(call.token(), call.ttlMs(), call.waitMs());
         final Told told = run(call, command);
         if (state.tokens().serial() != serialBefore) {
@@ -71,7 +71,7 @@ final class LawSequencer {
         return told;
     }
 
-    private Told run(final Call call, final LeaseCommand command) {
+    private Told run(final Call call, final DecodedCommand command) {
         final LeaseTable table = state.table();
         final long now = tick();
         switch (call.kind()) {
@@ -101,7 +101,7 @@ final class LawSequencer {
     private Told await(final Waiting waiting, final Call call) {
         final Told told = answers.answer(waiting.clientId(), waiting.requestId());
         if (told.tokenOf("token") != 0) {
-            final LeaseCommand renew = command(waiting.clientId(), call.resource());
+            final DecodedCommand renew = command(waiting.clientId(), call.resource());
             state.table().renew(renew.arguments(told.tokenOf("token"), waiting.ttlMs(), 0), tick());
         }
         return told;
@@ -150,14 +150,14 @@ final class LawSequencer {
     }
 
     private Told describe(final long clientId, final String resource) {
-        final LeaseCommand command = command(clientId, resource);
+        final DecodedCommand command = command(clientId, resource);
         state.table().describe(command, tick());
         return answers.answer(clientId, command.requestId());
     }
 
-    private LeaseCommand command(final long clientId, final String resource) {
+    private DecodedCommand command(final long clientId, final String resource) {
         final byte[] name = resource.getBytes(StandardCharsets.UTF_8);
-        return new LeaseCommand().from(clientId, ++requestIdLast).name(new UnsafeBuffer(name), 0, name.length);
+        return new DecodedCommand().from(clientId, ++requestIdLast).name(new UnsafeBuffer(name), 0, name.length);
     }
 
     private long tick() {
@@ -165,15 +165,15 @@ final class LawSequencer {
     }
 
     /** What a snapshot would tell, taken over. */
-    private LeaseState copy() {
-        final LeaseState copy = nothing();
+    private LeaseMachineState copy() {
+        final LeaseMachineState copy = nothing();
         state.visit(copy.restorer());
         return copy;
     }
 
-    private LeaseState nothing() {
+    private LeaseMachineState nothing() {
         final TokenSequence tokens = new TokenSequence();
-        return new LeaseState(
+        return new LeaseMachineState(
                 new LogClock(), tokens, new LeaseTable(new LiveLimits(LeaseLimits.DEFAULT), tokens, answers, NOBODY));
     }
 }

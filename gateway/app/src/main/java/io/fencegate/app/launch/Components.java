@@ -1,0 +1,77 @@
+package io.fencegate.app.launch;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+
+/**
+ * The components that a process has launched. They are closed in reverse order, also after a failed launch.
+ *
+ * <p>Not thread-safe, except for {@link #runChecks}.
+ */
+public final class Components implements AutoCloseable {
+    /** Thrown when shutdown is requested during start-up. */
+    public static final class StoppedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private StoppedException() {
+            super("stopped during start-up", null, false, false);
+        }
+    }
+
+    private final Deque<AutoCloseable> launched = new ArrayDeque<>();
+    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
+    private final BooleanSupplier isShutdownRequested;
+
+    /**
+     * Creates an empty set of components.
+     *
+     * @param isShutdownRequested returns whether shutdown was requested
+     */
+    public Components(final BooleanSupplier isShutdownRequested) {
+        this.isShutdownRequested = isShutdownRequested;
+    }
+
+    /**
+     * Adds and returns a component that was just launched. It is closed before those that were added earlier.
+     *
+     * @throws StoppedException if shutdown was requested
+     */
+    public <T extends AutoCloseable> T add(final T component) {
+        launched.push(component);
+        checkDuringStartUp();
+        return component;
+    }
+
+    /** Adds a check that halts the process if a component can no longer serve. */
+    void addCheck(final Runnable check) {
+        checks.add(check);
+    }
+
+    /** Runs the checks. Call it regularly while the components serve, from any thread. */
+    public void runChecks() {
+        checks.forEach(Runnable::run);
+    }
+
+    /**
+     * Runs the checks, unless shutdown was requested. Call it while waiting during start-up.
+     *
+     * @throws StoppedException if shutdown was requested
+     */
+    public void checkDuringStartUp() {
+        if (isShutdownRequested.getAsBoolean()) {
+            throw new StoppedException();
+        }
+        runChecks();
+    }
+
+    @Override
+    public void close() {
+        checks.clear();
+        CloseHelper.closeAll(launched);
+        launched.clear();
+    }
+}

@@ -1,0 +1,44 @@
+package io.fencegate.app.launch;
+
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.cli.ServerLog;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.event.Level;
+
+/**
+ * Halts this process after a fatal error. No other thread or shutdown hook can then write to a journal whose state is
+ * unknown, and the next start recovers.
+ *
+ * <p>Thread-safe.
+ */
+public final class ProcessHalt {
+    private static final AtomicBoolean STOPPED = new AtomicBoolean();
+
+    private ProcessHalt() {}
+
+    /** Makes an uncaught exception in any thread halt the process. */
+    public static void haltOnUncaughtException() {
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, failure) -> halt(ExitCode.IMPOSSIBLE, "thread=" + thread.getName(), failure));
+    }
+
+    /**
+     * Logs the reason on one line, and halts the process. Only the first call does so; later ones return.
+     *
+     * @param where which component failed
+     * @param failure the cause; may be null
+     */
+    public static void halt(final ExitCode exitCode, final String where, final Throwable failure) {
+        if (STOPPED.compareAndSet(false, true)) {
+            try {
+                ServerLog.write(
+                        Level.ERROR,
+                        "stopped: " + where + " exit=" + exitCode.code() + " " + Failures.describe(failure));
+
+            } finally {
+                Runtime.getRuntime().halt(exitCode.code());
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.fencegate.app.lock;
+
+import io.fencegate.app.launch.Signals;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Forwards signals to the user's program. While no program runs, the first signal cancels the wait for the lease, and
+ * the second ends this process.
+ *
+ * <p>Signals arrive on JVM threads; everything else runs on the main thread.
+ */
+final class SignalForwarder {
+    static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
+    static final int SIGNAL_BASE = 128;
+
+    private final Object lock = new Object();
+    private String first;
+    private volatile SupervisedProcess target;
+
+    /** Creates a forwarder without installing signal handlers. */
+    SignalForwarder() {}
+
+    /** Creates a forwarder that handles SIGINT, SIGTERM and SIGHUP from now on. */
+    static SignalForwarder install() {
+        final SignalForwarder signals = new SignalForwarder();
+        NUMBERS.keySet().forEach(name -> Signals.handle(name, () -> signals.onSignal(name)));
+        return signals;
+    }
+
+    /** Returns whether any signal has arrived. */
+    boolean hasSignal() {
+        synchronized (lock) {
+            return first != null;
+        }
+    }
+
+    /** Returns 128 plus the number of the first signal, as a shell does. */
+    int exitCode() {
+        synchronized (lock) {
+            return SIGNAL_BASE + NUMBERS.get(first);
+        }
+    }
+
+    /**
+     * Starts the process to which signals are forwarded. A signal that arrives during the start is forwarded
+     * afterwards.
+     *
+     * @return the process, or null if a signal arrived earlier and nothing was started
+     */
+    SupervisedProcess start(final Supplier<SupervisedProcess> start) {
+        synchronized (lock) {
+            if (first == null) {
+                target = start.get();
+            }
+            return target;
+        }
+    }
+
+    /** Handles a signal, named without SIG. */
+    void onSignal(final String name) {
+        // A program that was not running yet was not in the process group, and got no signal from the terminal.
+        final boolean wasRunning = target != null;
+        final boolean isRepeated;
+        synchronized (lock) {
+            isRepeated = target == null && first != null;
+            first = first == null ? name : first;
+            if (target != null && (!name.equals("INT") || !wasRunning || !isInForegroundGroup())) {
+                target.forward(name);
+            }
+        }
+        if (isRepeated) {
+            // Cancelling takes too long for the user. A shutdown hook still removes the driver's directory.
+            Runtime.getRuntime().exit(SIGNAL_BASE + NUMBERS.get(name));
+        }
+    }
+
+    /**
+     * Returns whether this process is in the terminal's foreground group, where Ctrl-C reaches the program directly. It
+     * must not get SIGINT twice, because many programs abort on the second one.
+     */
+    private static boolean isInForegroundGroup() {
+        try {
+            final String stat = Files.readString(Path.of("/proc/self/stat"));
+            final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+            final String group = fields[2];
+            final String terminalGroup = fields[5];
+            return group.equals(terminalGroup);
+        } catch (final IOException | ArrayIndexOutOfBoundsException elsewhere) {
+            return System.console() != null;
+        }
+    }
+}

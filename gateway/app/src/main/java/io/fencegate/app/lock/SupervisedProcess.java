@@ -1,0 +1,107 @@
+package io.fencegate.app.lock;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Failures;
+import io.fencegate.app.exec.UserCommand;
+import io.fencegate.app.lock.SupervisorState.Slot;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The user's program, which runs under a {@link Supervisor} while a lease is held. It has this process's standard
+ * streams and process group, so Ctrl-C and job control reach it directly. If either this process or the supervisor is
+ * killed, the other one terminates the program's process tree.
+ *
+ * <p>Not thread-safe, except for {@link #forward}.
+ */
+final class SupervisedProcess {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final ProcessTree tree;
+    private final SupervisorState state;
+    private final Process supervisor;
+    private final long graceNs;
+
+    private SupervisedProcess(
+            final ProcessTree tree, final SupervisorState state, final Process supervisor, final long graceNs) {
+        this.tree = tree;
+        this.state = state;
+        this.supervisor = supervisor;
+        this.graceNs = graceNs;
+    }
+
+    /**
+     * Starts the supervisor, which starts the program.
+     *
+     * @param tree an empty tree, which the new processes join
+     * @param graceNs the time between SIGTERM and SIGKILL
+     * @param deadlineNs as for {@link #allowUntil}
+     * @throws CommandException COMMAND_NOT_EXECUTABLE if the supervisor cannot be started
+     */
+    static SupervisedProcess start(
+            final ProcessTree tree, final UserCommand command, final long graceNs, final long deadlineNs) {
+        SupervisorState state = null;
+        try {
+            state = SupervisorState.create(command.encode());
+            state.set(Slot.DEADLINE_NS, deadlineNs);
+            return new SupervisedProcess(tree, state, tree.start(Supervisor.builder(state, graceNs)::start), graceNs);
+        } catch (final IOException refused) {
+            if (state != null) {
+                state.unlink();
+            }
+            throw new CommandException(
+                    ExitCode.COMMAND_NOT_EXECUTABLE,
+                    "CMD cannot be run: " + Failures.describe(refused) + "; the lease was released");
+        }
+    }
+
+    /** Sets the {@link System#nanoTime} at which the program is terminated, even if this process is paused. */
+    void allowUntil(final long deadlineNs) {
+        state.set(Slot.DEADLINE_NS, deadlineNs);
+    }
+
+    /** Returns whether the program was terminated because its deadline passed. */
+    boolean hasExpired() {
+        return state.get(Slot.EXPIRED) != 0;
+    }
+
+    /** Waits briefly, and returns whether the supervisor has exited. */
+    boolean await() {
+        return await(POLL_NS);
+    }
+
+    /** Returns the program's exit code, or 128 plus the signal that killed it. */
+    int exitCode() {
+        return supervisor.exitValue();
+    }
+
+    /** Forwards a signal, named without SIG, only to the program, which may want to stop its workers in order. */
+    void forward(final String signal) {
+        state.addSignal(SignalForwarder.NUMBERS.get(signal));
+    }
+
+    /** Terminates the rest of the process tree, and returns which signals that needed. */
+    ProcessTree.Outcome stop() {
+        final long stoppedNs = System.nanoTime();
+        state.set(Slot.STOP, 1);
+        await(graceNs + 2 * ProcessTree.KILL_TIMEOUT_NS);
+        state.unlink();
+        final int reported = (int) state.get(Slot.OUTCOME);
+        if (reported != 0) {
+            return ProcessTree.Outcome.values()[reported - 1];
+        }
+        // The lease is not renewed meanwhile, so the grace period must not outlast it.
+        final long allowedNs = Math.min(graceNs, state.get(Slot.DEADLINE_NS) - stoppedNs);
+        return tree.terminate(() -> System.nanoTime() - stoppedNs >= allowedNs);
+    }
+
+    private boolean await(final long timeoutNs) {
+        try {
+            return supervisor.waitFor(timeoutNs, TimeUnit.NANOSECONDS);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return !supervisor.isAlive();
+        }
+    }
+}

@@ -1,0 +1,368 @@
+package io.fencegate.app.request;
+
+import io.aeron.driver.MediaDriver;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Progress;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.client.ClientConfig;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.LoginRefusedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.link.FileAccess;
+import io.fencegate.client.login.Login;
+import io.fencegate.client.login.LoginFile;
+import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
+import io.fencegate.core.grant.Ticket;
+import io.fencegate.core.grant.TicketException;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.core.login.LoginRefusal;
+import java.io.IOException;
+import java.nio.file.AccessMode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Mixin;
+
+/**
+ * The base of commands that act as a client: it connects, runs the command, and turns client exceptions into messages
+ * and exit codes.
+ *
+ * <p>Runs on the main thread.
+ */
+public abstract class ClientCommand implements Callable<Integer> {
+    /** The servers that a command uses. */
+    protected enum Target {
+        /** Only the sequencer. */
+        SEQUENCER,
+        /** The gateway. The sequencer is optional, and is used to heal or acquire a lease. */
+        GATEWAY,
+        /** The sequencer, and then the gateway if one is configured. */
+        BOTH
+    }
+
+    /** The environment variable that holds a ticket. {@code lock} sets it. */
+    public static final String TICKET_VARIABLE = "FENCEGATE_TICKET";
+
+    private final Terminal terminal;
+    private final Target target;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ClientOptions options;
+
+    private Progress progress;
+    private Configuration configuration;
+
+    protected ClientCommand(final Terminal terminal, final Target target) {
+        this.terminal = terminal;
+        this.target = target;
+    }
+
+    @Override
+    public final Integer call() {
+        configuration = options.read(terminal);
+        if (options.printOnly()) {
+            ConfigurationOptions.print(configuration, terminal, output.json());
+            return ExitCode.DONE.code();
+        }
+        prepare();
+        return run(configuration, options.directory(terminal));
+    }
+
+    /**
+     * Connects and calls {@link #execute}. A command that does not always need a connection overrides this.
+     *
+     * @param directory the data directory
+     * @return the exit code
+     */
+    protected int run(final Configuration settings, final Path directory) {
+        configuration = settings;
+        final Optional<Path> aeronDirectory = configuration.get(Settings.CLIENT_AERON_DIRECTORY);
+        requireEndpoints();
+        progress = Progress.start(terminal, waitingFor());
+        try (MediaDriver driver = aeronDirectory.isPresent() ? null : Drivers.launchEmbedded(configuration);
+                FencegateClient client = FencegateClient.connect(clientConfig(
+                        aeronDirectory.map(Path::toString).orElseGet(() -> driver.aeronDirectoryName())))) {
+            return execute(client);
+        } catch (final WriteUnansweredException inDoubt) {
+            // Takes precedence over an unknown host, because the record may have been accepted.
+            throw ClientErrors.of(inDoubt, options.directory(terminal));
+        } catch (final NotReachableException unreachable) {
+            Hosts.check(configuration);
+            throw ClientErrors.of(unreachable, options.directory(terminal));
+        } catch (final FencegateException refused) {
+            explainRequiredSignature(refused);
+            throw hasExternalToken()
+                    ? ClientErrors.ofExternal(refused, options.directory(terminal))
+                    : ClientErrors.of(refused, options.directory(terminal));
+        } finally {
+            progress.close();
+        }
+    }
+
+    /** Returns the TTL in the connection string. */
+    protected final Optional<String> ttlOfUrl() {
+        return options.ttl();
+    }
+
+    /** Validates the command's own arguments before it connects. */
+    protected abstract void prepare();
+
+    /** Sends the command's requests, prints the result and returns the exit code. */
+    protected abstract int execute(FencegateClient client);
+
+    /** Returns the progress indicator. The command may update it, and closes it when it no longer waits. */
+    protected final Progress progress() {
+        return progress;
+    }
+
+    /** Returns the clientId to connect with, such as a ticket's, or empty for a new one. */
+    protected Optional<Long> clientId() {
+        return Optional.empty();
+    }
+
+    protected final Terminal terminal() {
+        return terminal;
+    }
+
+    /**
+     * Prints a result as JSON or as text, depending on {@code --json}.
+     *
+     * @param text null to print nothing without {@code --json}
+     */
+    protected final void print(final JsonObject json, final String text) {
+        progress.close();
+        if (output.json()) {
+            terminal.print(json.toString());
+        } else if (text != null) {
+            terminal.print(NameText.printable(text));
+        }
+    }
+
+    /**
+     * Warns if the round trip took longer than the TTL, so that the lease may already have expired.
+     *
+     * @param startNs when the lease was requested, by {@link System#nanoTime}
+     */
+    protected final void warnOfShortTtl(final Duration ttl, final long startNs) {
+        final long roundTripNs = System.nanoTime() - startNs;
+        if (roundTripNs >= ttl.toNanos()) {
+            terminal.printNotice("the lease may have expired already: its time to live is shorter than the round trip:"
+                    + " ttlMs=" + ttl.toMillis() + " roundTripMs=" + TimeUnit.NANOSECONDS.toMillis(roundTripNs)
+                    + "; use a longer --ttl");
+        }
+    }
+
+    /** Returns whether {@code --json} was given. */
+    protected final boolean json() {
+        return output.json();
+    }
+
+    /**
+     * Validates and returns a resource name, and warns if it is not in NFC.
+     *
+     * @throws CommandException USAGE if the name is invalid
+     */
+    protected final String requireName(final String name) {
+        return NameArgument.check(name, terminal);
+    }
+
+    /**
+     * Parses a ticket.
+     *
+     * @throws CommandException USAGE if it is invalid
+     */
+    protected static Grant requireTicket(final String ticket) {
+        try {
+            return Ticket.parse(ticket);
+        } catch (final TicketException noTicket) {
+            throw new CommandException(
+                    ExitCode.USAGE, noTicket.getMessage() + "; pass the complete line that acquire printed");
+        }
+    }
+
+    /**
+     * Parses the ticket from the command line or, if {@code given} is null, from the environment.
+     *
+     * @throws CommandException USAGE if it is missing or invalid
+     */
+    protected final Grant ticketOrEnvironment(final String given) {
+        final String ticket = given != null ? given : terminal.environment().get(TICKET_VARIABLE);
+        if (ticket == null) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    configuration.get(Settings.TOKENS_ISSUER).isExternal()
+                            ? "no token: pass --token N, the number of your lock"
+                            : "no ticket: pass the one that acquire printed, or set " + TICKET_VARIABLE);
+        }
+        return requireTicket(ticket);
+    }
+
+    /** Returns the configured seal key file, or else the data directory's. The file may be missing. */
+    protected final SealKeyFile keyFile() {
+        return SealKeyFile.configured(configuration)
+                .orElseGet(() -> new SealKeyFile(DataDirectory.sealKey(options.directory(terminal))));
+    }
+
+    /** Returns whether a gateway is configured. */
+    protected final boolean hasGateway() {
+        return !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+    }
+
+    /** Returns whether a sequencer is configured. */
+    protected final boolean hasSequencer() {
+        return !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty();
+    }
+
+    /** Returns how long the command waits for a response. */
+    protected final long timeoutNs() {
+        return TimeUnit.MILLISECONDS.toNanos(configuration.get(Settings.CLIENT_TIMEOUT));
+    }
+
+    /**
+     * Returns the exception to throw when no server responds.
+     *
+     * @param details {@code name=value} pairs for the message
+     */
+    protected final CommandException unreachable(final String details) {
+        Hosts.check(configuration);
+        return ClientErrors.unreachable(details, options.directory(terminal));
+    }
+
+    /** Returns the issuer of a {@code --token} that has no {@code --issuer}. */
+    Issuer configuredIssuer() {
+        return Objects.requireNonNullElse(
+                configuration.get(Settings.TOKENS_ISSUER).issuer(), Issuer.UNNAMED);
+    }
+
+    /** Returns whether this command writes with an external token, whose refusals need different advice. */
+    protected boolean hasExternalToken() {
+        return false;
+    }
+
+    /** A missing server signature is reported as wrong credentials, although they may be correct. */
+    private void explainRequiredSignature(final FencegateException failure) {
+        final boolean isLogin = failure instanceof LoginRefusedException login
+                        && login.refusal() == LoginRefusal.WRONG_CREDENTIALS
+                || failure instanceof RefusedException refused && refused.verdict() == Verdict.WRONG_CREDENTIALS;
+        if (isLogin && configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED)) {
+            terminal.printNotice(
+                    "client.signature.required=true: if the credentials are right, the server did not sign the"
+                            + " login; it may be an older release, have no credentials file, or be an impostor");
+        }
+    }
+
+    private String waitingFor() {
+        return target == Target.GATEWAY
+                ? "waiting for the gateway: channel=" + configuration.get(Settings.CLIENT_GATEWAY_CHANNEL)
+                : "waiting for the sequencer: endpoints=" + configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS);
+    }
+
+    private ClientConfig clientConfig(final String aeronDirectoryName) {
+        final long timeoutNs = timeoutNs();
+        ClientConfig config = ClientConfig.of(aeronDirectoryName);
+        config = config.withTimeouts(
+                timeoutNs,
+                Math.min(timeoutNs, ClientConfig.ATTEMPT_TIMEOUT_DEFAULT_NS),
+                Math.min(timeoutNs, ClientConfig.CONNECT_TIMEOUT_DEFAULT_NS));
+        if (clientId().isPresent()) {
+            config = config.withClientId(clientId().get());
+        }
+        final String label = configuration.get(Settings.CLIENT_LABEL);
+        if (!label.isEmpty()) {
+            config = config.withLabel(label);
+        }
+        config = config.withLogin(login())
+                .withIdleStrategy(configuration.get(Settings.CLIENT_IDLE).strategies());
+        if (hasSequencer()) {
+            config = config.withSequencer(
+                    configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
+                    configuration.get(Settings.CLIENT_SEQUENCER_EGRESS));
+        }
+        final String channel = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
+        return target == Target.SEQUENCER || channel.isEmpty() ? config : config.withGateway(channel);
+    }
+
+    private Login login() {
+        final Optional<Path> file = configuration.get(Settings.CLIENT_CREDENTIALS_FILE);
+        final boolean isSignatureRequired = configuration.get(Settings.CLIENT_SIGNATURE_REQUIRED);
+        final Optional<Login> inUrl = options.login(isSignatureRequired);
+        if (inUrl.isPresent() && (file.isEmpty() || options.hasUrlFlag())) {
+            return inUrl.get();
+        }
+        if (file.isEmpty() && isSignatureRequired) {
+            throw new CommandException(ExitCode.USAGE, "client.signature.required needs a login: pass --credentials");
+        }
+        if (file.isEmpty()) {
+            return Login.NONE;
+        }
+        try {
+            final Login login = LoginFile.read(file.get());
+            return isSignatureRequired ? login.requiringServerSignature() : login;
+        } catch (final IllegalArgumentException noLogin) {
+            throw new CommandException(ExitCode.USAGE, noLogin.getMessage());
+        } catch (final IOException unreadable) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot read the credentials: file=" + file.get() + " reason="
+                            + unreadable.getClass().getSimpleName() + ": " + unreadable.getMessage());
+        }
+    }
+
+    private void requireEndpoints() {
+        final boolean known = target != Target.GATEWAY
+                ? !configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS).isEmpty()
+                : !configuration.get(Settings.CLIENT_GATEWAY_CHANNEL).isEmpty();
+        if (!known
+                && target != Target.GATEWAY
+                && configuration.get(Settings.TOKENS_ISSUER).isExternal()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "this command needs a sequencer, but tokens.issuer=" + configuration.get(Settings.TOKENS_ISSUER)
+                            + "; take the lock there, and use: fencegate write --token");
+        }
+        if (!known && target != Target.GATEWAY && options.hasRemoteUrl()) {
+            throw new CommandException(ExitCode.USAGE, "the connection string names no sequencer; add its hosts");
+        }
+        if (!known && options.hasRemoteUrl()) {
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE, "the connection string names no gateway; add gateway=HOST to it");
+        }
+        if (!known) {
+            final Optional<String> denial =
+                    FileAccess.denial(DataDirectory.endpointsFile(options.directory(terminal)), AccessMode.READ);
+            if (denial.isPresent()) {
+                throw new CommandException(
+                        ExitCode.NOT_REACHABLE,
+                        "permission denied on the endpoints file: " + denial.get()
+                                + "; give this user read access, or pass --sequencer and --gateway");
+            }
+            throw new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    "Fencegate is not running in dir=" + options.directory(terminal)
+                            + "; start it with: fencegate up, or select a running system with --dir, --config or "
+                            + (target != Target.GATEWAY
+                                    ? "--sequencer"
+                                    : "--gateway (aeron:ipc also needs --aeron-dir)"));
+        }
+    }
+}

@@ -1,0 +1,334 @@
+package io.fencegate.app.request;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.client.error.AcknowledgedWritesLostException;
+import io.fencegate.client.error.DeniedException;
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.ForeignWritesException;
+import io.fencegate.client.error.GatewayWentBackException;
+import io.fencegate.client.error.InDoubtException;
+import io.fencegate.client.error.LeaseLostException;
+import io.fencegate.client.error.LeaseRefusedException;
+import io.fencegate.client.error.LoginRefusedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.StaleTokenException;
+import io.fencegate.client.error.WaitTimedOutException;
+import io.fencegate.client.error.WriteUnansweredException;
+import io.fencegate.client.error.WrongIssuerException;
+import io.fencegate.core.access.HolderIdentity;
+import io.fencegate.core.fence.IssuerBinding;
+import io.fencegate.core.grant.LeaseEnd;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.Verdict;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * Converts the client library's exceptions into a message, an exit code and JSON details.
+ *
+ * <p>Thread-safe.
+ */
+final class ClientErrors {
+    private static final String VERIFY = "see fencegate audit --verify";
+
+    private ClientErrors() {}
+
+    static CommandException of(final FencegateException failure, final Path directory) {
+        if (failure instanceof StaleTokenException stale) {
+            return staleToken(stale);
+        }
+        if (failure instanceof WrongIssuerException wrongIssuer) {
+            return wrongIssuer(wrongIssuer);
+        }
+        if (failure instanceof RefusedException refused) {
+            return refused(refused);
+        }
+        if (failure instanceof LeaseRefusedException refused) {
+            return leaseRefused(refused);
+        }
+        if (failure instanceof LoginRefusedException refused) {
+            return loginRefused(refused);
+        }
+        if (failure instanceof InDoubtException doubt) {
+            return inDoubt(doubt);
+        }
+        if (failure instanceof WriteUnansweredException noResponse) {
+            return new CommandException(
+                    ExitCode.NOT_REACHABLE,
+                    (noResponse.sequenceLast() > noResponse.sequence()
+                                    ? "writes were sent but got no response, so some or all may have"
+                                            + " been accepted: "
+                                    : "a write was sent but got no response, so it may have" + " been accepted: ")
+                            + detailsOf(noResponse) + "; fencegate read shows the last accepted record",
+                    new JsonObject()
+                            .put("inDoubt", true)
+                            .put("sequence", noResponse.sequence())
+                            .put("sequenceLast", noResponse.sequenceLast()));
+        }
+        if (failure instanceof NotReachableException) {
+            return unreachable(detailsOf(failure), directory);
+        }
+        if (failure instanceof AcknowledgedWritesLostException) {
+            return violation("acknowledgedWritesLost", failure, "the gateway has lost acknowledged writes", VERIFY);
+        }
+        if (failure instanceof ForeignWritesException) {
+            return violation("foreignWrites", failure, "another writer used this ticket", VERIFY);
+        }
+        if (failure instanceof GatewayWentBackException) {
+            return violation(
+                    "gatewayWentBack",
+                    failure,
+                    "the gateway's journal was replaced or rolled back",
+                    "if it was restored, check what it has lost and run the command again; otherwise " + VERIFY);
+        }
+        return new CommandException(ExitCode.IMPOSSIBLE, "the client stopped: " + failure.getMessage());
+    }
+
+    /** Adds general advice, unless the details are full sentences, which have their own. */
+    static CommandException unreachable(final String fields, final Path directory) {
+        final String advice = fields.contains(". ")
+                ? ""
+                : "; check the host and port, and that Fencegate is running (for dir=" + directory
+                        + ", start it with: fencegate up)";
+        return new CommandException(ExitCode.NOT_REACHABLE, "no response: " + fields + advice);
+    }
+
+    /** Like {@link #of}, for an external token, which has no lease, term or serial. */
+    static CommandException ofExternal(final FencegateException failure, final Path directory) {
+        final CommandException usual = of(failure, directory);
+        if (failure instanceof StaleTokenException stale) {
+            return new CommandException(
+                    ExitCode.REFUSED,
+                    "STALE_TOKEN: token " + stale.ourToken() + " of resource=" + stale.resource()
+                            + (stale.fenceClientId() == 0
+                                    ? " is too low for the gateway's token floor "
+                                    : " is fenced by token ")
+                            + stale.fenceToken()
+                            + ", so the write was refused; acquire the lock again"
+                            + (stale.fenceClientId() == 0
+                                    ? ", and add the issuer's offset if the floor was raised; see Change the issuer in docs/external-tokens.md"
+                                    : ""),
+                    usual.details());
+        }
+        if (failure instanceof RefusedException refused && refused.verdict() == Verdict.MALFORMED) {
+            return new CommandException(
+                    ExitCode.REFUSED,
+                    "MALFORMED: the gateway does not take token " + refused.token() + "; either it is more than "
+                            + IssuerBinding.RANGE
+                            + " above the gateway's floor, or the gateway has no external tokens.issuer",
+                    usual.details());
+        }
+        return usual;
+    }
+
+    private static CommandException wrongIssuer(final WrongIssuerException wrongIssuer) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "WRONG_ISSUER: the gateway enforces the tokens of another issuer: " + detailsOf(wrongIssuer)
+                        + "; check its tokens.issuer and this command's --issuer, or see Change the issuer in docs/external-tokens.md",
+                Formats.putToken(
+                                new JsonObject()
+                                        .put("verdict", wrongIssuer.verdict().name())
+                                        .put("resource", wrongIssuer.resource()),
+                                wrongIssuer.token())
+                        .putExact("tokenHighest", wrongIssuer.tokenHighest()));
+    }
+
+    private static CommandException staleToken(final StaleTokenException stale) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "STALE_TOKEN: token " + Formats.token(stale.ourToken()) + " of resource=" + stale.resource()
+                        + (stale.fenceClientId() == 0
+                                ? " is below the gateway's token floor " + Formats.token(stale.fenceToken())
+                                        + ", which was set by a restore, with --floor or by reclaiming idle fences"
+                                : " is fenced by token " + Formats.token(stale.fenceToken()) + " of clientId="
+                                        + Formats.clientId(stale.fenceClientId())
+                                        + ": the resource was opened with a higher token")
+                        + ", so the write was refused; "
+                        + (isUnproven(stale) ? unprovenAdvice(stale) : "acquire a new lease to write"),
+                Formats.putToken(
+                                new JsonObject()
+                                        .put("verdict", Verdict.STALE_TOKEN.name())
+                                        .put("resource", stale.resource()),
+                                stale.ourToken())
+                        .putExact("fenceToken", stale.fenceToken())
+                        .put("fenceClientId", Formats.clientId(stale.fenceClientId())));
+    }
+
+    /** A token floor usually comes from a restored gateway, whose sequencer already issues higher tokens. */
+    private static String unprovenAdvice(final StaleTokenException stale) {
+        final String raiseFloor = "have an operator run fencegate raise-floor " + stale.fenceToken();
+        if (stale.fenceClientId() == 0) {
+            return "release the lease and acquire it again; if the new token is also below the floor, " + raiseFloor;
+        }
+        return "the ticket still holds the lease, so the sequencer may have been rebuilt, and it has no seal key"
+                + " that verifies the gateway's proof: " + raiseFloor + ", then release the lease and acquire it again";
+    }
+
+    /** Returns whether healing failed because the sequencer could not verify the gateway's proof. */
+    private static boolean isUnproven(final StaleTokenException stale) {
+        return Arrays.stream(stale.getSuppressed())
+                .anyMatch(why ->
+                        why instanceof LeaseRefusedException refused && refused.verdict() == LeaseVerdict.BAD_SEAL);
+    }
+
+    private static CommandException refused(final RefusedException refused) {
+        final JsonObject details =
+                new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
+        if (refused.token() != 0) {
+            Formats.putToken(details, refused.token());
+        }
+        final ExitCode exitCode = isTransient(refused.verdict()) ? ExitCode.NOT_REACHABLE : ExitCode.REFUSED;
+        return new CommandException(exitCode, explain(refused.verdict()) + ": " + detailsOf(refused), details);
+    }
+
+    private static boolean isTransient(final Verdict verdict) {
+        return verdict == Verdict.RECOVERING || verdict == Verdict.OVERLOADED;
+    }
+
+    private static String explain(final Verdict verdict) {
+        final String meaning = switch (verdict) {
+            case BAD_SEAL ->
+                "the ticket's seal matches none of the gateway's keys:"
+                        + " the ticket was altered, comes from another system or uses a retired key;"
+                        + " acquire a new lease";
+            case NOT_OWNER -> "another session or client owns the resource; acquire a new lease";
+            case NO_RECORD, UNKNOWN_RESOURCE -> "nothing was ever written to this resource, or it was deleted";
+            case TABLE_FULL ->
+                "the gateway's fence table is full; raise fences.capacity or fences.names.length,"
+                        + " or delete resources";
+            case WRONG_PARTITION ->
+                "the resource belongs to another partition than this gateway;"
+                        + " list the gateways of all partitions in order, separated by semicolons";
+            case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
+            case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
+            case TRIMMED -> "the record was removed by retention";
+            case LOGIN_REQUIRED -> "the gateway requires a login; pass --credentials";
+            case WRONG_CREDENTIALS -> "the gateway login failed; check the name and secret in the --credentials file";
+            case NOT_ALLOWED ->
+                "this principal may not use this resource at the gateway;"
+                        + " check its prefix in gateway.credentials.file";
+            case RECOVERING -> "the gateway is still recovering its journal; retry later";
+            case OVERLOADED, SESSION_LIMIT -> "the gateway is at capacity; retry later";
+            default -> "the gateway refused the request";
+        };
+        return verdict + ": " + meaning;
+    }
+
+    private static CommandException leaseRefused(final LeaseRefusedException refused) {
+        final JsonObject details =
+                new JsonObject().put("verdict", refused.verdict().name()).put("resource", refused.resource());
+        String meaning = explain(refused.verdict());
+        String more = "";
+        if (refused instanceof LeaseLostException lost) {
+            Formats.putToken(details, lost.ourToken()).put("end", lost.end().name());
+            putHolder(details, lost.currentHolder(), lost.identity());
+            meaning = refused.verdict() + ": " + describeEnd(lost.end());
+            more = (lost.currentToken() == 0 ? "; nobody holds it now" : "; another client holds it now")
+                    + "; acquire a new lease to continue";
+        }
+        if (refused instanceof DeniedException denied) {
+            details.put("remainingMs", denied.remainingMs());
+            putHolder(details, denied.holder(), denied.identity());
+            more = "; wait for it with --wait";
+        }
+        if (refused instanceof WaitTimedOutException timedOut) {
+            putHolder(details, timedOut.holder(), timedOut.identity());
+        }
+        if (refused.currentToken() != 0) {
+            details.putExact("currentToken", refused.currentToken());
+        }
+        return new CommandException(ExitCode.REFUSED, meaning + ": " + refused.details() + more, details);
+    }
+
+    private static CommandException loginRefused(final LoginRefusedException refused) {
+        final String meaning = switch (refused.refusal()) {
+            case WRONG_CREDENTIALS -> "the sequencer login failed; check the name and secret in the --credentials file";
+            case LOGIN_REQUIRED -> "the sequencer requires a login; pass --credentials";
+            case SESSION_LIMIT -> "the sequencer has reached its session limit; retry later";
+        };
+        final JsonObject details =
+                new JsonObject().put("verdict", refused.refusal().name());
+        if (!refused.name().isEmpty()) {
+            details.put("name", refused.name());
+        }
+        return new CommandException(
+                ExitCode.REFUSED, refused.refusal() + ": " + meaning + ": " + detailsOf(refused), details);
+    }
+
+    private static void putHolder(final JsonObject details, final long holder, final HolderIdentity identity) {
+        if (holder != 0) {
+            Formats.putIdentity(details.put("currentClientId", Formats.clientId(holder)), identity);
+        }
+    }
+
+    private static String describeEnd(final LeaseEnd end) {
+        return switch (end) {
+            case UNKNOWN ->
+                "the sequencer does not know this lease: it ended long ago, or the ticket comes"
+                        + " from another system";
+            case EXPIRED -> "the lease expired";
+            case RELEASED -> "the lease was released by its holder";
+            case REVOKED -> "the lease was revoked by an operator";
+        };
+    }
+
+    /** Returns the exception's details without the final full stop. */
+    private static String detailsOf(final FencegateException failure) {
+        return failure.details().replaceFirst("\\.$", "");
+    }
+
+    private static String explain(final LeaseVerdict verdict) {
+        final String meaning = switch (verdict) {
+            case DENIED -> "another client holds the lease";
+            case WAIT_TIMED_OUT -> "another client still held the lease when the wait timed out";
+            case LEASE_LOST -> "nobody holds the lease";
+            case WAIT_CANCELLED -> "the wait for the lease was cancelled";
+            case TTL_OUT_OF_RANGE -> "the time to live is outside 50ms to 24h";
+            case TOKENS_EXHAUSTED -> "the sequencer has run out of tokens";
+            case BAD_SEAL -> "the sequencer cannot verify the gateway's proof";
+            case MALFORMED ->
+                "the sequencer does not recognise this command;" + " its nodes may be older than this program";
+            case TOO_MANY_LEASES, TOO_MANY_WAITERS, TOO_MANY_WAITERS_FOR_RESOURCE, TOO_MANY_CLIENTS, TOO_MANY_WATCHES ->
+                "the sequencer has reached a limit; retry later, or raise it with:" + " fencegate sequencer limits";
+            case LIMITS_CHANGED -> "the limits changed concurrently; list them and retry";
+            case LIMIT_OUT_OF_RANGE -> "the limit is out of range";
+            case NOT_ALLOWED ->
+                "this principal lacks the required right; an operator can grant it with:"
+                        + " fencegate sequencer access";
+            case ACCESS_CHANGED -> "the access rules changed concurrently; list them and retry";
+            case LAST_OPERATOR -> "the change would remove the last operator; add another one first";
+            case TOO_MANY_RULES -> "the maximum number of access rules is reached; remove one first";
+            default -> "the sequencer refused the request";
+        };
+        return verdict + ": " + meaning;
+    }
+
+    private static CommandException inDoubt(final InDoubtException doubt) {
+        return new CommandException(
+                ExitCode.NOT_REACHABLE,
+                "in doubt: writes got no response, and a retry was refused: " + detailsOf(doubt)
+                        + "; check whether they were accepted with: fencegate audit",
+                Formats.putToken(
+                                new JsonObject()
+                                        .put("inDoubt", true)
+                                        .put("resource", doubt.resource())
+                                        .put("verdict", doubt.verdict().name()),
+                                doubt.token())
+                        .put("sequenceFirst", doubt.sequenceFirst())
+                        .put("sequenceLast", doubt.sequenceLast())
+                        .putExact("fenceToken", doubt.fenceToken()));
+    }
+
+    private static CommandException violation(
+            final String kind, final FencegateException failure, final String message, final String advice) {
+        return new CommandException(
+                ExitCode.VIOLATION,
+                message + ": " + detailsOf(failure) + "; " + advice,
+                new JsonObject().put("violation", kind));
+    }
+}

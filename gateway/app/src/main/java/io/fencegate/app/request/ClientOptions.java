@@ -1,0 +1,152 @@
+package io.fencegate.app.request;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.config.Source;
+import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.LocalEndpoints;
+import io.fencegate.client.login.Login;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options of every client command: the servers' addresses, the login and the timeout. */
+public final class ClientOptions {
+    @Mixin
+    private ConfigurationOptions configuration;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description =
+                    "Connection string, such as fencegate://seq0,seq1,seq2?gateway=gw. Default: $FENCEGATE_URL, else the local 'fencegate up'.")
+    private String urlText;
+
+    @Option(names = "--sequencer", paramLabel = "ENDPOINTS", description = "The sequencer's nodes: 0=host:port,…")
+    private String sequencer;
+
+    @Option(names = "--gateway", paramLabel = "CHANNEL", description = "The gateway's channel: aeron:…")
+    private String gateway;
+
+    @Option(names = "--aeron-dir", paramLabel = "DIR", description = "Directory of the media driver to use.")
+    private String aeronDirectory;
+
+    @Option(names = "--credentials", paramLabel = "FILE", description = "File with the name and secret to log in with.")
+    private String credentials;
+
+    @Option(names = "--timeout", paramLabel = "TIME", description = "How long to wait for a response, such as 10s.")
+    private String timeout;
+
+    private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
+
+    /** Returns whether {@code --print-config} was given. */
+    public boolean printOnly() {
+        return configuration.printOnly();
+    }
+
+    /** Returns the absolute path of the local data directory. */
+    public Path directory(final Terminal terminal) {
+        return url.directory()
+                .filter(given -> !hasDirectoryFlag())
+                .map(given -> given.toAbsolutePath().normalize())
+                .orElseGet(() -> configuration.directory(terminal));
+    }
+
+    /** Reads and validates the configuration. */
+    public Configuration read(final Terminal terminal) {
+        url = parseUrl(terminal);
+        final List<Source> defaults = new ArrayList<>();
+        final Path endpoints = LocalEndpoints.file(directory(terminal));
+        if (url.isLocal() && Files.isRegularFile(endpoints)) {
+            defaults.add(Source.file(endpoints));
+        }
+        final Map<String, String> flags = new LinkedHashMap<>();
+        if (urlText == null) {
+            defaults.add(new Source(ConnectionString.VARIABLE, urlSettings()));
+        } else {
+            flags.putAll(urlSettings());
+        }
+        put(flags, Settings.CLIENT_SEQUENCER_ENDPOINTS, sequencer);
+        put(flags, Settings.CLIENT_GATEWAY_CHANNEL, gateway);
+        put(flags, Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
+        put(flags, Settings.CLIENT_CREDENTIALS_FILE, credentials);
+        put(flags, Settings.CLIENT_TIMEOUT, timeout);
+        return configuration.read(terminal, defaults, flags);
+    }
+
+    /** Returns the login in the connection string, unless {@code --credentials} overrides it. */
+    Optional<Login> login(final boolean isSignatureRequired) {
+        return url.login()
+                .filter(login -> credentials == null)
+                .map(login -> isSignatureRequired ? login.requiringServerSignature() : login);
+    }
+
+    /** Returns whether the connection string came from {@code --url}, which overrides the settings. */
+    boolean hasUrlFlag() {
+        return urlText != null;
+    }
+
+    /** Returns the TTL in the connection string. */
+    Optional<String> ttl() {
+        return url.ttl().map(ttl -> ttl.toMillis() + "ms");
+    }
+
+    /** Returns whether a connection string names the sequencer, so that the local system is not used. */
+    boolean hasRemoteUrl() {
+        return !url.isLocal();
+    }
+
+    private ConnectionString parseUrl(final Terminal terminal) {
+        try {
+            if (urlText != null) {
+                return ConnectionString.parse(urlText);
+            }
+            return hasDirectoryFlag()
+                    ? url
+                    : ConnectionString.fromEnvironment(terminal.environment()).orElse(url);
+        } catch (final IllegalArgumentException invalid) {
+            throw new CommandException(ExitCode.USAGE, invalid.getMessage());
+        }
+    }
+
+    private boolean hasDirectoryFlag() {
+        return command.findOption("--dir").getValue() != null;
+    }
+
+    private Map<String, String> urlSettings() {
+        final Map<String, String> values = new LinkedHashMap<>();
+        url.sequencerEndpoints().ifPresent(nodes -> put(values, Settings.CLIENT_SEQUENCER_ENDPOINTS, nodes));
+        url.gatewayChannel().ifPresent(channel -> put(values, Settings.CLIENT_GATEWAY_CHANNEL, channel));
+        url.replyChannel().ifPresent(channel -> put(values, Settings.CLIENT_SEQUENCER_EGRESS, channel));
+        url.aeronDirectory().ifPresent(path -> put(values, Settings.CLIENT_AERON_DIRECTORY, path.toString()));
+        url.credentialsFile().ifPresent(path -> put(values, Settings.CLIENT_CREDENTIALS_FILE, path.toString()));
+        url.timeout().ifPresent(time -> put(values, Settings.CLIENT_TIMEOUT, time.toMillis() + "ms"));
+        url.label().ifPresent(label -> put(values, Settings.CLIENT_LABEL, label));
+        if (url.isSignatureRequired()) {
+            put(values, Settings.CLIENT_SIGNATURE_REQUIRED, "true");
+        }
+        return values;
+    }
+
+    private static void put(final Map<String, String> flags, final Setting<?> setting, final String text) {
+        if (text != null) {
+            flags.put(setting.name(), text);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.fencegate.app.request;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Splits a stream into lines in constant memory. A batch holds only lines that have already arrived, so iterating never
+ * blocks.
+ *
+ * <p>One thread. The buffer that {@link #next()} returns is valid until the next call.
+ */
+final class LineBatches implements Iterator<DirectBuffer> {
+    /** Bounds the receipts that are held back until a batch is written. */
+    static final int LINES_MAX = 4096;
+
+    private static final int READ_LENGTH = 256 << 10;
+    private static final int NONE = -1;
+
+    private final InputStream in;
+    private final int lengthMax;
+    private final boolean keepsCr;
+    private final byte[] bytes;
+    private final UnsafeBuffer line = new UnsafeBuffer();
+    private int start;
+    private int end = NONE;
+    private int limit;
+    private int scanned;
+    private int linesLeft;
+    private boolean isInputOver;
+
+    LineBatches(final InputStream in, final int lengthMax, final boolean keepsCr) {
+        this.keepsCr = keepsCr;
+        this.in = in;
+        this.lengthMax = lengthMax;
+        bytes = new byte[lengthMax + READ_LENGTH];
+    }
+
+    /** Blocks until there is a line. Returns false at the end of the input, and at a line that is too long. */
+    boolean nextBatch() throws IOException {
+        linesLeft = LINES_MAX;
+        while (!hasNext() && !isInputOver && !isLineTooLong()) {
+            read();
+        }
+        return hasNext();
+    }
+
+    boolean isLineTooLong() {
+        return length() > lengthMax;
+    }
+
+    /** Length of the next line so far, without a carriage return that a line feed follows or may yet follow. */
+    private int length() {
+        final boolean endsWithCr = !keepsCr && scanned > start && bytes[scanned - 1] == '\r';
+        return scanned - start - (endsWithCr && (scanned < limit || !isInputOver) ? 1 : 0);
+    }
+
+    @Override
+    public boolean hasNext() {
+        return linesLeft > 0 && end != NONE && !isLineTooLong();
+    }
+
+    @Override
+    public DirectBuffer next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
+        line.wrap(bytes, start, length());
+        linesLeft--;
+        start = Math.min(end + 1, limit);
+        scanned = start;
+        findEnd();
+        return line;
+    }
+
+    private void read() throws IOException {
+        System.arraycopy(bytes, start, bytes, 0, limit - start);
+        limit -= start;
+        scanned -= start;
+        start = 0;
+        final int length = in.read(bytes, limit, bytes.length - limit);
+        isInputOver = length < 0;
+        limit += Math.max(0, length);
+        findEnd();
+    }
+
+    private void findEnd() {
+        int index = scanned;
+        while (index < limit && bytes[index] != '\n') {
+            index++;
+        }
+        scanned = index;
+        end = index < limit || isInputOver && index > start ? index : NONE;
+    }
+}

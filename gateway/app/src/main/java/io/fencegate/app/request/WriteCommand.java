@@ -1,0 +1,171 @@
+package io.fencegate.app.request;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.client.FencedWriter;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.core.grant.Grant;
+import io.fencegate.core.grant.Issuer;
+import io.fencegate.core.grant.Ticket;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate write}: writes records with a ticket or an external token. */
+@Command(
+        name = "write",
+        description = {
+            "Write records to a resource, using a ticket or an external token.",
+            "Writes one record per line of standard input, or one per --file, of at most 64 KiB."
+                    + " Lines are pipelined and receipts are printed in order;"
+                    + " writing continues if the output is closed. Another call with the same ticket continues"
+                    + " after its last accepted record.",
+            "",
+            "If the gateway refuses the token although the ticket still holds the lease (after a gateway"
+                    + " restore, a sequencer rebuild or a reclaim of newer fences), the lease is released and acquired again, and the new"
+                    + " ticket is printed on standard error."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ printf 'one\\ntwo\\n' | fencegate write orders --ticket \"$T\"",
+            "  ACCEPTED resource=orders token=1 (0/1) sequence=1 generation=1 position=3",
+            "  ACCEPTED resource=orders token=1 (0/1) sequence=2 generation=1 position=4",
+            "",
+            "Exit codes: 0 all records written; 1 refused, for example STALE_TOKEN or BAD_SEAL;"
+                    + " 2 invalid usage or ticket; 3 gateway unreachable, or a write is in doubt;"
+                    + " 4 the gateway lost acknowledged writes, or another writer used the ticket."
+        })
+public final class WriteCommand extends ClientCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the resource; must match the ticket.")
+    private String name;
+
+    @Mixin
+    private GrantOptions grantOptions;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Write the bytes of this file as one record;" + " may be repeated.")
+    private List<Path> files = List.of();
+
+    @Option(names = "--keep-cr", description = "Keep the carriage return of a CRLF line end as part of the record.")
+    private boolean keepsCr;
+
+    private Grant grant;
+    private int payloadLengthMax;
+
+    public WriteCommand(final Terminal terminal) {
+        super(terminal, Target.GATEWAY);
+    }
+
+    @Override
+    protected void prepare() {
+        requireName(name);
+        grant = grantOptions.read(this, name);
+        for (final Path file : files) {
+            if (!Files.isReadable(file) || Files.isDirectory(file)) {
+                throw new CommandException(ExitCode.USAGE, "not a readable file: --file " + file);
+            }
+        }
+    }
+
+    @Override
+    protected Optional<Long> clientId() {
+        return Optional.of(grant.clientId());
+    }
+
+    @Override
+    protected boolean hasExternalToken() {
+        return Issuer.isMark(grant.seal());
+    }
+
+    @Override
+    protected int execute(final FencegateClient client) {
+        try (FencedWriter writer =
+                hasSequencer() && !hasExternalToken() ? client.openOrHeal(grant) : client.open(grant)) {
+            progress().close();
+            reportIfHealed(writer.grant());
+            payloadLengthMax = writer.payloadLengthMax();
+            final ReceiptPrinter receipts = new ReceiptPrinter(terminal().out(), grant, json());
+            if (files.isEmpty()) {
+                writeLines(writer, receipts);
+            } else {
+                for (final Path file : files) {
+                    receipts.accept(writer.write(bytesOf(file)));
+                    receipts.flush();
+                }
+            }
+            if (receipts.count() == 0) {
+                terminal()
+                        .printNotice("opened resource=" + name + " token=" + Formats.token(grant)
+                                + ", and wrote nothing: the input was empty");
+            }
+            return ExitCode.DONE.code();
+        } catch (final IOException unreadable) {
+            throw new CommandException(ExitCode.USAGE, "cannot read the input: reason=" + unreadable.getMessage());
+        }
+    }
+
+    /** Prints the new ticket if healing has replaced the one that was given. */
+    private void reportIfHealed(final Grant opened) {
+        if (opened.token() == grant.token()) {
+            return;
+        }
+        grant = opened;
+        final String ticket = Ticket.format(opened);
+        terminal()
+                .printNotice("the gateway no longer accepts the ticket's token, as happens after a gateway"
+                        + " restore (--floor) or a sequencer rebuild, or when newer fences were reclaimed;"
+                        + " the lease was released and acquired again; use the new ticket: " + ticket);
+        print(
+                Formats.putToken(new JsonObject().put("healed", true).put("resource", name), opened.token())
+                        .put("ticket", ticket),
+                null);
+    }
+
+    private void writeLines(final FencedWriter writer, final ReceiptPrinter receipts) throws IOException {
+        final LineBatches lines = new LineBatches(terminal().in(), payloadLengthMax, keepsCr);
+        while (lines.nextBatch()) {
+            try {
+                writer.writeAll(lines, receipts);
+            } finally {
+                receipts.flush();
+            }
+        }
+        if (lines.isLineTooLong()) {
+            throw tooLarge("line=" + (receipts.count() + 1));
+        }
+    }
+
+    private byte[] bytesOf(final Path file) throws IOException {
+        // The file may be a pipe, whose length is unknown in advance.
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(payloadLengthMax + 1);
+            if (bytes.length > payloadLengthMax) {
+                throw tooLarge("file=" + file);
+            }
+            return bytes;
+        }
+    }
+
+    private CommandException tooLarge(final String what) {
+        return new CommandException(
+                ExitCode.REFUSED,
+                "TOO_LARGE: a record exceeds the gateway's limit: resource=" + name + " " + what + " payloadLengthMax="
+                        + payloadLengthMax + "; earlier records were written; split this one and send the rest again",
+                Formats.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token())
+                        .put("payloadLengthMax", payloadLengthMax));
+    }
+}

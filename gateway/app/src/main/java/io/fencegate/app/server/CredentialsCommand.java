@@ -1,0 +1,224 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.launch.Admissions;
+import io.fencegate.app.launch.PrivateFile;
+import io.fencegate.client.login.Login;
+import io.fencegate.codecs.text.NameText;
+import io.fencegate.core.access.NamePrefix;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.login.CredentialBook;
+import io.fencegate.core.login.LoginVerifier;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate credentials}: lists, adds or removes principals in a credentials file. */
+@Command(
+        name = "credentials",
+        description = {
+            "List, add or remove principals in a credentials file.",
+            "Use the same file on every sequencer node (sequencer.credentials.file);"
+                    + " gateways can use it too (gateway.credentials.file)."
+                    + " Servers check it for changes once a second. A change applies to new logins and does not"
+                    + " close open sessions. The file stores verifiers, not secrets."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  $ fencegate credentials nodes.credentials add alice --client alice.login",
+            "  added=alice file=nodes.credentials client=alice.login",
+            "  $ fencegate acquire orders --credentials alice.login",
+            "",
+            "Exit codes: 0 success; 2 invalid usage, or a file is unreadable, unwritable or accessible"
+                    + " to other users."
+        })
+public final class CredentialsCommand implements Callable<Integer> {
+    /** Key derivation is slow for a secret that the user supplies, because it may be guessable. */
+    private static final int ITERATIONS_OF_GIVEN = 65_536;
+
+    /** A random secret cannot be guessed at any speed. */
+    private static final int ITERATIONS_OF_GENERATED = LoginVerifier.ITERATIONS_MIN;
+
+    private static final int SECRET_BYTES = 24;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "Credentials file; add creates it if needed.")
+    private Path file;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ACTION",
+            description =
+                    "add or remove. Adding an existing principal replaces its secret. Omit to list the principals.")
+    private String action;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "Name of the principal.")
+    private String name;
+
+    @Option(
+            names = "--client",
+            paramLabel = "FILE",
+            description = "Write the client's name and secret to this new file."
+                    + " Without it, a generated secret is printed.")
+    private Path client;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "At gateways, restrict the principal to resources whose names start with PREFIX;"
+                    + " '' allows all. For the sequencer, use sequencer access. Default:"
+                    + " unchanged, or all resources for a new principal.")
+    private String prefix;
+
+    @Option(names = "--stdin", description = "Read the secret from standard input instead of generating one.")
+    private boolean stdin;
+
+    public CredentialsCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (action == null) {
+            list();
+        } else if (!Principal.isName(name)) {
+            throw new CommandException(ExitCode.USAGE, Principal.RULE);
+        } else if (action.equals("add")) {
+            add(new Principal(name));
+        } else if (action.equals("remove")) {
+            remove(new Principal(name));
+        } else {
+            throw new CommandException(ExitCode.USAGE, "no such action: " + action + "; choose add or remove");
+        }
+        return ExitCode.DONE.code();
+    }
+
+    private void list() {
+        final CredentialBook table = Admissions.read(file);
+        for (final String known : table.names()) {
+            final String prefixText = table.prefix(new Principal(known)).text();
+            final JsonObject json = new JsonObject().put("name", known);
+            if (!prefixText.isEmpty()) {
+                json.put("prefix", prefixText);
+            }
+            final String text = prefixText.isEmpty() ? known : known + " prefix=" + NameText.printable(prefixText);
+            terminal.print(output.json() ? json.toString() : text);
+        }
+    }
+
+    private void add(final Principal principal) {
+        final CredentialBook table = Files.exists(file) ? Admissions.read(file) : CredentialBook.NONE;
+        if (table.names().size() >= CredentialBook.PRINCIPALS_MAX && !table.knows(principal)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "the file already has the maximum number of principals: max=" + CredentialBook.PRINCIPALS_MAX
+                            + "; remove one first");
+        }
+        final SecureRandom random = new SecureRandom();
+        final String secret = stdin ? read() : HexFormat.of().formatHex(randomBytes(random, SECRET_BYTES));
+        validateSecret(principal, secret);
+        final LoginVerifier verifier = LoginVerifier.of(
+                secret.getBytes(StandardCharsets.UTF_8),
+                randomBytes(random, LoginVerifier.SALT_LENGTH),
+                stdin ? ITERATIONS_OF_GIVEN : ITERATIONS_OF_GENERATED);
+        final CredentialBook changed = limited(table.with(principal, verifier), principal);
+        if (client != null) {
+            PrivateFile.create(client, principal.name() + ":" + secret + "\n");
+        }
+        PrivateFile.replace(file, changed.format(Files.exists(file) ? PrivateFile.read(file) : ""));
+        printAdded(principal, changed.prefix(principal).text(), secret);
+    }
+
+    private CredentialBook limited(final CredentialBook table, final Principal principal) {
+        try {
+            return prefix == null ? table : table.limited(principal, new NamePrefix(prefix));
+        } catch (final IllegalArgumentException noPrefix) {
+            throw new CommandException(ExitCode.USAGE, noPrefix.getMessage());
+        }
+    }
+
+    private void printAdded(final Principal principal, final String prefixText, final String secret) {
+        final JsonObject json = new JsonObject().put("added", principal.name()).put("file", file.toString());
+        String text = "added=" + principal.name() + " file=" + file;
+        if (!prefixText.isEmpty()) {
+            json.put("prefix", prefixText);
+            text += " prefix=" + NameText.printable(prefixText);
+        }
+        if (client != null) {
+            json.put("client", client.toString());
+            text += " client=" + client;
+        } else if (!stdin) {
+            json.put("secret", secret);
+            text += " secret=" + secret;
+        }
+        terminal.print(output.json() ? json.toString() : text);
+    }
+
+    private void remove(final Principal principal) {
+        final CredentialBook table = Admissions.read(file);
+        if (!table.knows(principal)) {
+            throw new CommandException(ExitCode.USAGE, "no such principal: name=" + principal.name());
+        }
+        final CredentialBook rest = table.without(principal);
+        if (rest.isEmpty()) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "cannot remove the last principal: name=" + principal.name()
+                            + "; to turn authentication off, unset sequencer.credentials.file and"
+                            + " gateway.credentials.file");
+        }
+        PrivateFile.replace(file, rest.format(PrivateFile.read(file)));
+        terminal.print(
+                output.json()
+                        ? new JsonObject()
+                                .put("removed", principal.name())
+                                .put("file", file.toString())
+                                .toString()
+                        : "removed=" + principal.name() + " file=" + file);
+    }
+
+    private String read() {
+        try {
+            final byte[] bytes = terminal.in().readNBytes(Login.SECRET_LENGTH_MAX + 2);
+            return new String(bytes, StandardCharsets.UTF_8).replaceFirst("\\R$", "");
+        } catch (final IOException unreadable) {
+            throw new CommandException(
+                    ExitCode.USAGE, "cannot read the secret from standard input: reason=" + unreadable.getMessage());
+        }
+    }
+
+    private static void validateSecret(final Principal principal, final String secret) {
+        if (secret.chars().anyMatch(Character::isISOControl)) {
+            throw new CommandException(ExitCode.USAGE, "a secret must be one line without control characters");
+        }
+        try {
+            Login.of(principal.name(), secret);
+        } catch (final IllegalArgumentException noSecret) {
+            throw new CommandException(ExitCode.USAGE, noSecret.getMessage());
+        }
+    }
+
+    private static byte[] randomBytes(final SecureRandom random, final int length) {
+        final byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,96 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Setting;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Gateways;
+import io.fencegate.tuning.Doctor;
+import io.fencegate.tuning.Finding;
+import io.fencegate.tuning.Health;
+import io.fencegate.tuning.Profile;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code fencegate doctor}: checks this host against a tuning profile. */
+@Command(
+        name = "doctor",
+        description = {
+            "Check this host's configuration and suggest fixes.",
+            "Checks the JVM, CPUs, memory, socket buffers, journal volume and time sources against the selected"
+                    + " profile. Changes nothing."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate doctor --profile server",
+            "",
+            "Exit codes: 0 no check failed (warnings are possible);"
+                    + " 1 the profile cannot run on this host; 2 invalid usage."
+        })
+public final class DoctorCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    public DoctorCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        return options.run(terminal, output.json(), Map.of(), this::execute);
+    }
+
+    private int execute(final Configuration settings) {
+        final List<Finding> findings =
+                Doctor.run(effectiveProfile(settings), Gateways.journalOf(settings, options.directory(terminal)));
+        boolean failed = false;
+        for (final Finding finding : findings) {
+            failed |= finding.health() == Health.FAIL;
+            if (output.json()) {
+                terminal.print(new JsonObject()
+                        .put("check", finding.check())
+                        .put("health", finding.health().name())
+                        .put("found", finding.found())
+                        .put("why", finding.why())
+                        .put("mend", finding.fix())
+                        .toString());
+            } else {
+                terminal.print(String.format("%-4s  %-16s  %s", finding.health(), finding.check(), finding.found()));
+                if (finding.health() != Health.OK) {
+                    terminal.print("      why:  " + finding.why());
+                    terminal.print("      fix:  " + finding.fix());
+                }
+            }
+        }
+        return (failed ? ExitCode.REFUSED : ExitCode.DONE).code();
+    }
+
+    /** Returns the profile with the user's thread and core settings applied. */
+    private Profile effectiveProfile(final Configuration configuration) {
+        final Profile profile = Profile.named(options.profileName(terminal));
+        final Map<String, String> values = profile.values();
+        for (final Setting<?> setting : List.of(
+                Settings.THREADS_MODE,
+                Settings.THREADS_IDLE,
+                Settings.THREADS_CORES,
+                Settings.DRIVER_CORES,
+                Settings.SEQUENCER_IDLE)) {
+            values.put(setting.name(), configuration.text(setting).toLowerCase(Locale.ROOT));
+        }
+        return profile.withValues(values::get);
+    }
+}

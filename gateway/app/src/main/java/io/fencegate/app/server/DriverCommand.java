@@ -1,0 +1,49 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.launch.ServerEndpoints;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+/** {@code fencegate driver}: runs an Aeron media driver. */
+@Command(
+        name = "driver",
+        description = {
+            "Run an Aeron media driver.",
+            "A gateway and its clients on this host share the driver. Runs until Ctrl-C or SIGTERM."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate driver --dir /var/lib/fencegate",
+            "",
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
+                    + " shared memory, or directory in use; 5 internal error; 6 its shared memory was deleted."
+        })
+public final class DriverCommand extends ServerCommand {
+    public DriverCommand(final Terminal terminal) {
+        super(terminal, "driver");
+    }
+
+    @Override
+    protected Map<String, String> flags() {
+        return Map.of();
+    }
+
+    @Override
+    protected ServerEndpoints launch(
+            final Configuration configuration, final Path directory, final Components components) {
+        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
+        final String aeronDirectory =
+                Drivers.launch(configuration, directory, components).aeronDirectoryName();
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
+        return new ServerEndpoints().with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory);
+    }
+}

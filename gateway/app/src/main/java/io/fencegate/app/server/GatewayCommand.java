@@ -1,0 +1,103 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.DriverFiles;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.GatewayMembers;
+import io.fencegate.app.launch.Gateways;
+import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.app.launch.ServerEndpoints;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code fencegate gateway}: runs a single gateway, or one member of a replicated gateway. */
+@Command(
+        name = "gateway",
+        description = {
+            "Run a gateway, which checks tokens and journals writes.",
+            "A single gateway needs a running media driver with the same --dir (or aeron.dir). With --node, runs one"
+                    + " member of a replicated gateway, which has its own." + " Runs until Ctrl-C or SIGTERM."
+        },
+        footer = {
+            "",
+            "Example of a first start (omit --floor afterwards):",
+            "  $ fencegate gateway --dir /var/lib/fencegate --config gateway.properties --floor 0",
+            "",
+            "Example, on the second of three machines:",
+            "  $ fencegate gateway --node 1 --dir /var/lib/fencegate --config gateway.properties",
+            "",
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, not enough"
+                    + " shared memory, or directory in use; 4 the journal is damaged;"
+                    + " 5 internal error or failed disk sync; 6 media driver not running or lost, shared memory"
+                    + " deleted, or a member was paused too long."
+        })
+public final class GatewayCommand extends ServerCommand {
+    @Option(
+            names = "--node",
+            paramLabel = "I",
+            description = "Run member I of a replicated gateway, counting from 0 in gateway.members.")
+    private Integer node;
+
+    @Mixin
+    private FloorOption floor;
+
+    public GatewayCommand(final Terminal terminal) {
+        super(terminal, "gateway");
+    }
+
+    @Override
+    protected Map<String, String> flags() {
+        return Map.of();
+    }
+
+    @Override
+    protected ServerEndpoints launch(
+            final Configuration configuration, final Path directory, final Components components) {
+        PartitionDirectories.requireOneGateway(directory);
+        if (node != null) {
+            final String channel = GatewayMembers.one(configuration, directory, terminal(), node)
+                    .launch(SealKeyFile.configured(configuration), floor.floor(configuration), components);
+            return new ServerEndpoints().with(Settings.CLIENT_GATEWAY_CHANNEL, channel);
+        }
+        if (Settings.isReplicated(configuration)) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "a replicated gateway runs one process for each member; pass --node I,"
+                            + " or run all members here with: fencegate up --gateways 3");
+        }
+        GatewayDirectory.requireSingle(directory);
+        final Optional<Pinning> pinning = Pinning.of(configuration);
+        final String aeronDirectory =
+                Drivers.directory(configuration, directory).toString();
+        final Optional<SealKeyFile> keys = SealKeyFile.configured(configuration);
+        Gateways.report(
+                Gateways.launch(
+                        configuration,
+                        directory,
+                        aeronDirectory,
+                        keys,
+                        floor.floor(configuration),
+                        terminal(),
+                        components),
+                configuration,
+                keys.isPresent(),
+                terminal());
+        DriverFiles.watchShared(Path.of(aeronDirectory), components);
+        pinning.map(Pinning::apply).ifPresent(terminal()::printNotice);
+        return new ServerEndpoints()
+                .with(Settings.CLIENT_AERON_DIRECTORY, aeronDirectory)
+                .with(Settings.CLIENT_GATEWAY_CHANNEL, Gateways.CHANNEL);
+    }
+}

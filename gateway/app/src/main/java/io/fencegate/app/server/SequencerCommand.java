@@ -1,0 +1,70 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.cores.Pinning;
+import io.fencegate.app.launch.Admissions;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.SealKeyFile;
+import io.fencegate.app.launch.Sequencers;
+import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.core.grant.SealKey;
+import io.fencegate.sequencer.login.Admission;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code fencegate sequencer}: runs all nodes of a sequencer, or one. */
+@Command(
+        name = "sequencer",
+        description = {
+            "Run or administer the sequencer, which grants leases.",
+            "Without a subcommand, runs all nodes of the Raft cluster in this process, or one node with"
+                    + " --node, until Ctrl-C or SIGTERM."
+        },
+        footer = {
+            "",
+            "Example, on the first of three machines:",
+            "  $ fencegate sequencer --node 0 --set sequencer.members=a:9000,b:9000,c:9000",
+            "",
+            "Exit codes: 0 stopped by Ctrl-C or SIGTERM; 2 invalid usage or configuration, missing key,"
+                    + " not enough shared memory, or directory in use; 3 no leader elected;"
+                    + " 4 a stored file is damaged; 5 internal error; 6 the cluster or the shared memory was lost."
+        })
+public final class SequencerCommand extends ServerCommand {
+    @Option(names = "--node", paramLabel = "I", description = "Run only node I, counting from 0 in sequencer.members.")
+    private Integer node;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of sequencer nodes: 1, 3 (default) or 5.")
+    private String nodes;
+
+    public SequencerCommand(final Terminal terminal) {
+        super(terminal, "sequencer");
+    }
+
+    @Override
+    protected Map<String, String> flags() {
+        return nodes == null ? Map.of() : Map.of(Settings.SEQUENCER_NODES.name(), nodes);
+    }
+
+    @Override
+    protected ServerEndpoints launch(
+            final Configuration configuration, final Path directory, final Components components) {
+        final Optional<Pinning> pinning = Pinning.besideGateway(configuration);
+        final Path own = DataDirectory.sequencer(directory);
+        final SealKey.Source keys = SealKeyFile.configured(configuration)
+                .<SealKey.Source>map(file -> file::all)
+                .orElseGet(SealKey.Source::of);
+        final Admission admission = Admissions.ofSequencer(configuration, terminal());
+        final String endpoints = node == null
+                ? Sequencers.launch(configuration, own, keys, admission, components)
+                : Sequencers.launchNode(configuration, node, own, keys, admission, components);
+        Admissions.report(admission, terminal());
+        pinning.map(Pinning::keepOffEventLoopCore).ifPresent(terminal()::printNotice);
+        return new ServerEndpoints().with(Settings.CLIENT_SEQUENCER_ENDPOINTS, endpoints);
+    }
+}

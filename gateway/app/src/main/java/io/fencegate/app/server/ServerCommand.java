@@ -1,0 +1,135 @@
+package io.fencegate.app.server;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ConfigurationOptions;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Progress;
+import io.fencegate.app.cli.ServerLog;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.LogFormat;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.Components;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.ServerEndpoints;
+import io.fencegate.app.launch.ShutdownSignal;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.slf4j.event.Level;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The base of commands that run a server until Ctrl-C or SIGTERM. It launches the components in order, prints a READY
+ * line with their endpoints on standard output, and closes them in reverse order.
+ *
+ * <p>Runs on the main thread.
+ */
+public abstract class ServerCommand implements Callable<Integer> {
+    private static final long CHECK_INTERVAL_MS = 1000;
+
+    private final Terminal terminal;
+    private final String role;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private ConfigurationOptions options;
+
+    @Option(names = "--attached", hidden = true, description = "Exit when standard input is closed.")
+    private boolean attached;
+
+    /**
+     * Creates the command.
+     *
+     * @param role its name in the READY line and the log
+     */
+    protected ServerCommand(final Terminal terminal, final String role) {
+        this.terminal = terminal;
+        this.role = role;
+    }
+
+    @Override
+    public final Integer call() {
+        return options.run(terminal, output.json(), flags(), this::execute);
+    }
+
+    private int execute(final Configuration configuration) {
+        final LogFormat format = configuration.get(Settings.LOG_FORMAT);
+        final ServerLog log = ServerLog.open(terminal.err(), format);
+        try {
+            run(configuration);
+            return ExitCode.DONE.code();
+        } catch (final CommandException failed) {
+            if (format == LogFormat.TEXT || output.json()) {
+                throw failed;
+            }
+            ServerLog.write(Level.ERROR, failed.getMessage());
+            return failed.exitCode().code();
+        } finally {
+            log.close();
+        }
+    }
+
+    private void run(final Configuration configuration) {
+        try (ShutdownSignal shutdown = ShutdownSignal.install();
+                Components components = new Components(shutdown::isRequested)) {
+            if (attached) {
+                shutdown.requestAtEndOf(terminal.in());
+            }
+            serve(shutdown, configuration, components);
+        }
+        ServerLog.writeLater(Level.INFO, role + " has stopped");
+    }
+
+    /**
+     * Launches the server's components and adds them to {@code components}.
+     *
+     * @param directory the data directory
+     * @return the client settings that reach the server
+     */
+    protected abstract ServerEndpoints launch(Configuration configuration, Path directory, Components components);
+
+    /** Returns the command's own flags, by setting name. */
+    protected abstract Map<String, String> flags();
+
+    protected final Terminal terminal() {
+        return terminal;
+    }
+
+    private void serve(final ShutdownSignal shutdown, final Configuration configuration, final Components components) {
+        try {
+            printReady(launchWithProgress(configuration, components));
+            while (!shutdown.await(CHECK_INTERVAL_MS)) {
+                components.runChecks();
+            }
+            ServerLog.writeLater(Level.INFO, role + " is stopping");
+        } catch (final Components.StoppedException ended) {
+            terminal.printNotice(role + " was stopped during start-up");
+        }
+    }
+
+    private ServerEndpoints launchWithProgress(final Configuration configuration, final Components components) {
+        DataDirectory.requireNoBackup(options.directory(terminal));
+        final Progress progress = Progress.start(terminal, role + " is still starting");
+        try {
+            return launch(configuration, options.directory(terminal), components);
+        } finally {
+            progress.close();
+        }
+    }
+
+    private void printReady(final ServerEndpoints endpoints) {
+        final JsonObject json = new JsonObject().put("role", role).put("state", "READY");
+        final StringBuilder text = new StringBuilder("READY role=").append(role);
+        endpoints.values().forEach((name, value) -> {
+            json.put(name, value);
+            text.append(' ').append(name).append('=').append(value);
+        });
+        terminal.print(output.json() ? json.toString() : text.toString());
+    }
+}

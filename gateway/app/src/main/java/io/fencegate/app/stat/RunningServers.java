@@ -1,0 +1,263 @@
+package io.fencegate.app.stat;
+
+import io.aeron.AeronCounters;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.app.launch.DataDirectory;
+import io.fencegate.app.launch.Drivers;
+import io.fencegate.app.launch.GatewayDirectory;
+import io.fencegate.app.launch.PartitionDirectories;
+import io.fencegate.app.launch.SharedMemory;
+import io.fencegate.storage.GatewayErrors;
+import io.fencegate.storage.line.GatewayCounter;
+import io.fencegate.storage.line.LineState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Finds a data directory's servers that run on this host, and reads their counters from their media drivers' files.
+ *
+ * <p>Not thread-safe.
+ */
+final class RunningServers {
+    private static final Set<SystemCounterDescriptor> DRIVER_GAUGES = EnumSet.of(
+            SystemCounterDescriptor.CONTROLLABLE_IDLE_STRATEGY,
+            SystemCounterDescriptor.CONDUCTOR_MAX_CYCLE_TIME,
+            SystemCounterDescriptor.SENDER_MAX_CYCLE_TIME,
+            SystemCounterDescriptor.RECEIVER_MAX_CYCLE_TIME,
+            SystemCounterDescriptor.NAME_RESOLVER_MAX_TIME,
+            SystemCounterDescriptor.AERON_VERSION,
+            SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED,
+            SystemCounterDescriptor.CONTROL_PROTOCOL_VERSION);
+
+    private final Path driver;
+    private final List<Path> nodes;
+    private final List<Path> members;
+    private final List<RunningServers> partitions = new ArrayList<>();
+
+    private RunningServers(final Path driver, final List<Path> nodes, final List<Path> members) {
+        this.members = members;
+        this.driver = driver;
+        this.nodes = nodes;
+    }
+
+    /** Locates the driver directories that belong to a data directory, without reading any counters. */
+    static RunningServers of(final Configuration configuration, final Path directory) {
+        final Path driver = configuration
+                .get(Settings.CLIENT_AERON_DIRECTORY)
+                .orElseGet(() -> Drivers.directory(configuration, directory));
+        final RunningServers stats = new RunningServers(
+                driver,
+                SharedMemory.of(configuration).nodes(DataDirectory.sequencer(directory)),
+                members(configuration, directory));
+        for (int index = 0; index < PartitionDirectories.countOf(directory); index++) {
+            final Path own = PartitionDirectories.of(directory, index);
+            stats.partitions.add(
+                    new RunningServers(Drivers.directory(configuration, own), List.of(), members(configuration, own)));
+        }
+        return stats;
+    }
+
+    private static List<Path> members(final Configuration configuration, final Path directory) {
+        return IntStream.range(0, GatewayDirectory.MEMBERS_MAX)
+                .mapToObj(id -> SharedMemory.of(configuration).gatewayMember(directory, id))
+                .toList();
+    }
+
+    /**
+     * Reads the counters of every running driver, gateway and sequencer node.
+     *
+     * @throws CommandException USAGE if a file cannot be read
+     */
+    List<ServerStats> read() {
+        final List<ServerStats> stats = new ArrayList<>();
+        readDriver(stats);
+        for (int id = 0; id < members.size(); id++) {
+            if (stats.isEmpty() || Files.isExecutable(members.get(id))) {
+                readMember(id, stats);
+            }
+        }
+        for (int index = 0; index < partitions.size(); index++) {
+            for (final ServerStats role : partitions.get(index).read()) {
+                stats.add(role.inPartition(index));
+            }
+        }
+        // A group that shares the gateway's driver has no access to the nodes.
+        stats.addAll(readEach(
+                stats.isEmpty()
+                        ? nodes
+                        : nodes.stream().filter(Files::isExecutable).toList()));
+        return stats;
+    }
+
+    /**
+     * Reads the counters of the running sequencer nodes, in node order.
+     *
+     * @throws CommandException USAGE if a file cannot be read
+     */
+    List<ServerStats> readNodes() {
+        return readEach(nodes);
+    }
+
+    private static List<ServerStats> readEach(final List<Path> directories) {
+        final List<ServerStats> stats = new ArrayList<>();
+        for (final Path node : directories) {
+            try (CountersFile counters = CountersFile.open(node)) {
+                if (counters != null) {
+                    stats.add(NodeCounters.read(node, counters));
+                }
+            } catch (final IOException unreadable) {
+                throw unreadable(node, unreadable);
+            }
+        }
+        return stats;
+    }
+
+    private void readMember(final int id, final List<ServerStats> stats) {
+        final Path aeronDirectory = members.get(id);
+        try (CountersFile counters = CountersFile.open(aeronDirectory)) {
+            if (counters == null) {
+                return;
+            }
+            final ServerStats member = new ServerStats("gateway", "node" + id);
+            member.put("pid", counters.pid());
+            MemberCounters.read(counters, member);
+            putGatewayCounters(member, counters);
+            GatewayErrors.read(
+                    aeronDirectory,
+                    (count, first, last, error) -> member.add("errorLog", CountersFile.firstLine(error), count));
+            member.markMonotonic("errorLog");
+            stats.add(member);
+        } catch (final IOException unreadable) {
+            throw unreadable(aeronDirectory, unreadable);
+        }
+    }
+
+    private void readDriver(final List<ServerStats> stats) {
+        try (CountersFile counters = CountersFile.open(driver)) {
+            if (counters == null) {
+                return;
+            }
+            final ServerStats gateway = new ServerStats("gateway", "");
+            final ServerStats system = new ServerStats("driver", "");
+            system.put("pid", counters.pid());
+            system.put("aeronDirectory", driver.toString());
+            putGatewayCounters(gateway, counters);
+            counters.forEach((typeId, key, label, value) -> {
+                if (typeId == AeronCounters.DRIVER_SYSTEM_COUNTER_TYPE_ID) {
+                    put(system, key.getInt(0), value);
+                }
+            });
+            counters.forEachError((count, error) -> system.add("errorLog", error, count));
+            system.markMonotonic("errorLog");
+            GatewayErrors.read(
+                    driver,
+                    (count, first, last, error) -> gateway.add("errorLog", CountersFile.firstLine(error), count));
+            gateway.markMonotonic("errorLog");
+            // A killed gateway's counters stay until its driver times it out. An older gateway has no heartbeat.
+            final long pid = gateway.number("pid", 0);
+            if (pid != 0 && !Heartbeat.isAlive(pid, counters.counter(GatewayCounter.HEARTBEAT.typeId()))) {
+                gateway.put("state", ServerHealth.GONE);
+            }
+            if (gateway.text("state").equals("-") && !gateway.text("errorLog").equals("-")) {
+                gateway.put("state", ServerHealth.GONE);
+            }
+            if (!gateway.text("state").equals("-")) {
+                stats.add(gateway);
+            }
+            stats.add(system);
+        } catch (final IOException unreadable) {
+            throw unreadable(driver, unreadable);
+        }
+    }
+
+    /** The value of one of a gateway's counters. */
+    private record Reading(GatewayCounter counter, String label, long value) {
+        int verdictIndex() {
+            final List<String> verdicts =
+                    counter.verdicts().stream().map(Enum::name).toList();
+            return verdicts.isEmpty() ? 0 : verdicts.indexOf(counter.member(label));
+        }
+    }
+
+    /** The driver reuses the ids of closed counters, so the order in its file varies between starts. */
+    private static void putGatewayCounters(final ServerStats gateway, final CountersFile counters) {
+        final List<Reading> readings = new ArrayList<>();
+        counters.forEach((typeId, key, label, value) -> {
+            final GatewayCounter counter = GatewayCounter.ofTypeId(typeId);
+            if (counter != null) {
+                readings.add(new Reading(counter, label, value));
+            }
+        });
+        readings.sort(Comparator.comparing(Reading::counter).thenComparingInt(Reading::verdictIndex));
+        readings.forEach(reading -> put(gateway, reading.counter, reading.label, reading.value));
+    }
+
+    private static void put(
+            final ServerStats gateway, final GatewayCounter counter, final String label, final long value) {
+        if (counter == GatewayCounter.HEARTBEAT) {
+            return;
+        }
+        if (counter.isRising()) {
+            gateway.markMonotonic(counter.title());
+        }
+        if (counter == GatewayCounter.STATE) {
+            gateway.put(counter.title(), stateName(value));
+        } else if (counter.verdicts().isEmpty()) {
+            gateway.put(counter.title(), value);
+        } else {
+            gateway.put(counter.title(), counter.member(label), value);
+        }
+    }
+
+    private static void put(final ServerStats driver, final int code, final long value) {
+        final SystemCounterDescriptor counter = SystemCounterDescriptor.get(code);
+        if (counter == null) {
+            // A newer driver may have counters that this build does not know.
+            driver.put("code" + code, value);
+            return;
+        }
+        final String title = camelCase(counter.name());
+        driver.put(title, value);
+        if (!DRIVER_GAUGES.contains(counter)) {
+            driver.markMonotonic(title);
+        }
+    }
+
+    private static String stateName(final long code) {
+        for (final LineState state : LineState.values()) {
+            if (state.code() == code) {
+                return state.name();
+            }
+        }
+        return Long.toString(code);
+    }
+
+    private static String camelCase(final String label) {
+        final StringBuilder name = new StringBuilder();
+        for (final String word : label.split("_")) {
+            final String lower = word.toLowerCase(Locale.ROOT);
+            name.append(name.length() == 0 ? lower : Character.toUpperCase(lower.charAt(0)) + lower.substring(1));
+        }
+        return name.toString();
+    }
+
+    private static CommandException unreadable(final Path aeronDirectory, final IOException reason) {
+        return new CommandException(
+                ExitCode.USAGE,
+                "cannot read the counters: aeronDirectory=" + aeronDirectory + " reason="
+                        + reason.getClass().getSimpleName() + ": " + reason.getMessage()
+                        + "; run this as the user that runs the server, and with the same version of Fencegate");
+    }
+}

@@ -1,0 +1,59 @@
+package io.fencegate.app.stat;
+
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.storage.line.LineState;
+
+/**
+ * The liveness and readiness of one server.
+ *
+ * @param role driver, gateway or sequencer
+ * @param name of a node, member or partition; otherwise empty
+ * @param state {@link #GONE}, {@link #READY}, or the state or readiness that keeps it from serving
+ */
+record ServerHealth(String role, String name, String state) {
+    static final String GONE = "GONE";
+    static final String READY = "READY";
+
+    static ServerHealth gone(final String role, final String name) {
+        return new ServerHealth(role, name, GONE);
+    }
+
+    static ServerHealth of(final ServerStats stat) {
+        final String readiness = stat.text("readiness");
+        final String state = stat.text("state");
+        final String result;
+        if (stat.role().equals("driver")) {
+            result = READY;
+        } else if (!readiness.equals("-")) {
+            result = readiness;
+        } else if (state.equals(LineState.SERVING.name())) {
+            result = READY;
+        } else if (state.equals(LineState.CLOSED.name())) {
+            result = GONE;
+        } else {
+            result = state.equals(GONE) || state.equals(LineState.RECOVERING.name()) ? state : "STARTING";
+        }
+        return new ServerHealth(stat.role(), stat.name(), result);
+    }
+
+    boolean isLive() {
+        return !state.equals(GONE);
+    }
+
+    boolean isReady() {
+        return state.equals(READY);
+    }
+
+    /** Returns the role and, if there is one, the name. */
+    String title() {
+        return (role + " " + name).strip();
+    }
+
+    JsonObject json() {
+        final JsonObject json = new JsonObject().put("role", role);
+        if (!name.isEmpty()) {
+            json.put("name", name);
+        }
+        return json.put("live", isLive()).put("ready", isReady()).put("state", state);
+    }
+}

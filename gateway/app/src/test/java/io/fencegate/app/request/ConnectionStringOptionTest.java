@@ -1,0 +1,62 @@
+package io.fencegate.app.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.config.Configuration;
+import io.fencegate.app.config.Settings;
+import io.fencegate.client.connection.ConnectionString;
+import io.fencegate.client.connection.address.LocalEndpoints;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+
+/** How the CLI combines a connection string with its other settings. */
+class ConnectionStringOptionTest {
+    @Test
+    void flagsOverrideTheUrlWhichReplacesTheVariable() {
+        final Configuration configuration =
+                read("fencegate://a?reply=x", "--url=fencegate://b?gateway=g&timeout=1s", "--timeout=2s");
+        assertEquals("0=b:13110", configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
+        assertEquals("aeron:udp?endpoint=g:13140|control=g:13141", configuration.get(Settings.CLIENT_GATEWAY_CHANNEL));
+        assertEquals(2_000, configuration.get(Settings.CLIENT_TIMEOUT));
+        assertEquals(Configuration.DEFAULT_ORIGIN, configuration.origin(Settings.CLIENT_SEQUENCER_EGRESS));
+    }
+
+    @Test
+    void theVariableAppliesUnlessADirectoryIsGiven(@TempDir final Path directory) throws IOException {
+        new LocalEndpoints("/aeron", "0=localhost:1", "aeron:ipc").write(directory);
+        assertEquals("0=a:13110", read("fencegate://a").get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
+        assertEquals(
+                "0=localhost:1", read("fencegate://a", "--dir=" + directory).get(Settings.CLIENT_SEQUENCER_ENDPOINTS));
+        assertEquals("aeron:ipc", read("fencegate:local?dir=" + directory).get(Settings.CLIENT_GATEWAY_CHANNEL));
+        assertTrue(assertThrows(CommandException.class, () -> read("fencgate://a"))
+                .getMessage()
+                .contains("FENCEGATE_URL"));
+    }
+
+    private static Configuration read(final String variable, final String... args) {
+        final Caller caller = CommandLine.populateCommand(new Caller(), args);
+        final Properties before = (Properties) System.getProperties().clone();
+        try {
+            return caller.options.read(
+                    new Terminal(System.in, System.out, System.err, Map.of(ConnectionString.VARIABLE, variable)));
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    /** A command with nothing but the shared options. */
+    private static final class Caller {
+        @Mixin
+        private ClientOptions options;
+    }
+}

@@ -1,0 +1,114 @@
+package io.fencegate.core.lease;
+
+import io.fencegate.core.lease.order.ExpiryQueue;
+import io.fencegate.core.lease.order.IntrusiveList;
+import io.fencegate.core.lease.order.NameTree;
+import io.fencegate.core.lease.order.PooledName;
+
+/**
+ * A lease and its queue of waiters. On a hand-over to a waiter, the same object continues with the new holder and
+ * token.
+ *
+ * <p>Pooled by {@link ActiveLeases}. Not thread-safe.
+ */
+final class LeaseEntry extends NameTree.Node<LeaseEntry> implements ExpiryQueue.Entry {
+    private final IntrusiveList<RequestEntry> queue = new IntrusiveList<>();
+    private PooledName name;
+    private ClientEntry holder;
+    private long token;
+    private long ttlMs;
+    private long deadlineMs;
+    private int slot;
+
+    /** Initializes this entry for a resource. */
+    LeaseEntry init(final PooledName name) {
+        this.name = name.retain();
+        return this;
+    }
+
+    /** Clears this entry before it returns to the pool. */
+    void clear() {
+        name.release();
+        name = null;
+        holder = null;
+    }
+
+    void start(final ClientEntry holder, final long token, final long ttlMs, final long deadlineMs) {
+        this.holder = holder;
+        this.token = token;
+        this.ttlMs = ttlMs;
+        this.deadlineMs = deadlineMs;
+    }
+
+    /**
+     * Moves the deadline to {@code runMs} from now. It never moves back, so a late repeat is harmless.
+     *
+     * @return whether the deadline moved
+     */
+    boolean extend(final long ttlMs, final long durationMs, final long logTimeMs) {
+        if (logTimeMs + durationMs <= deadlineMs) {
+            return false;
+        }
+        this.ttlMs = ttlMs;
+        deadlineMs = logTimeMs + durationMs;
+        return true;
+    }
+
+    boolean isHeldBy(final ClientEntry client, final long token) {
+        return holder == client && this.token == token;
+    }
+
+    /** Returns a wait's position in the queue, from 1. */
+    int queuePosition(final RequestEntry wait) {
+        int position = 1;
+        for (RequestEntry ahead = queue.first(); ahead != wait; ahead = ahead.next()) {
+            position++;
+        }
+        return position;
+    }
+
+    @Override
+    public PooledName name() {
+        return name;
+    }
+
+    IntrusiveList<RequestEntry> queue() {
+        return queue;
+    }
+
+    ClientEntry holder() {
+        return holder;
+    }
+
+    long token() {
+        return token;
+    }
+
+    long ttlMs() {
+        return ttlMs;
+    }
+
+    long remainingMs(final long logTimeMs) {
+        return deadlineMs - logTimeMs;
+    }
+
+    @Override
+    public long deadlineMs() {
+        return deadlineMs;
+    }
+
+    @Override
+    public long order() {
+        return token;
+    }
+
+    @Override
+    public int slot() {
+        return slot;
+    }
+
+    @Override
+    public void slot(final int slot) {
+        this.slot = slot;
+    }
+}

@@ -1,0 +1,182 @@
+package io.fencegate.replica.service;
+
+import io.aeron.cluster.service.Cluster;
+import io.fencegate.replica.log.Leadership;
+import io.fencegate.replica.state.LogPoint;
+import io.fencegate.replica.state.QuorumTracker;
+import io.fencegate.replica.transfer.LeaderStatus;
+import io.fencegate.storage.line.ResourceInquiry;
+import io.fencegate.storage.replay.ReplayBounds;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
+/**
+ * Starts and ends this member's periods of leadership, and does the leader's part of each duty cycle.
+ *
+ * <p>An elected member opens a session with the log. Only the newest session's entries count, so when the member
+ * applies the opening of its own, it has applied everything that will ever precede its entries. It then sends an empty
+ * batch, and serves clients once a majority has confirmed that.
+ *
+ * <p>The service thread, except for the methods of {@link ReplayBounds} and {@link LeaderStatus}.
+ */
+final class LeaderRole implements ReplayBounds, LeaderStatus {
+    private static final long OPEN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final MemberContext context;
+    private final Replica replica;
+    private final Consumer<String> progress;
+    private final AtomicReference<CompletableFuture<LogPoint>> endRequested = new AtomicReference<>();
+    private CompletableFuture<LogPoint> endPending;
+    private long endBarrier;
+    private long term = QuorumTracker.NO_TERM;
+    private LogSession session;
+    private long sessionStartNs;
+    private Leadership leadership;
+    private long inquiryBarrier;
+    private volatile long acknowledgedPosition;
+    private volatile boolean isServing;
+
+    LeaderRole(final MemberContext context, final Replica replica, final Consumer<String> progress) {
+        this.context = context;
+        this.replica = replica;
+        this.progress = progress;
+    }
+
+    /** Follows elections, and takes confirmations. Call it before the event loop's duty cycle. */
+    int beforeRequests(final Cluster cluster, final long writerSession, final long nowNs) {
+        final long leadingTerm =
+                cluster.role() == Cluster.Role.LEADER ? context.quorum().leadingTerm() : QuorumTracker.NO_TERM;
+        // A session can be closed while it connects, and is then never opened.
+        final boolean isStuck = session != null && leadership == null && nowNs - sessionStartNs > OPEN_TIMEOUT_NS;
+        if (leadingTerm != term || isStuck || session != null && session.isLost()) {
+            resign();
+            term = leadingTerm;
+        }
+        if (term == QuorumTracker.NO_TERM) {
+            return 0;
+        }
+        if (session == null) {
+            session = new LogSession(cluster.aeron(), context.authenticator(), term);
+            sessionStartNs = nowNs;
+        }
+        if (session.poll(nowNs)) {
+            context.wakeConsensus().run();
+        }
+        if (leadership == null && !session.isLost() && session.is(writerSession)) {
+            leadership = replica.newLeadership();
+        }
+        return leadership == null ? 0 : acknowledge();
+    }
+
+    /** Sends what was decided to the log. Call it after the event loop's duty cycle. */
+    int afterRequests() {
+        if (leadership == null) {
+            return 0;
+        }
+        return completeInquiry() + respondWithEnd() + leadership.flush(session);
+    }
+
+    /** Whether the event loop should read more requests before the next log entry is sent. */
+    boolean wantsMoreRequests() {
+        return leadership != null && !leadership.hasFullBatch();
+    }
+
+    void onApplied(final long sessionId, final long logPosition, final long barrier) {
+        if (leadership != null && session.is(sessionId)) {
+            leadership.onApplied(logPosition, barrier);
+        }
+    }
+
+    /** A session's entries no longer count, because it was closed or a newer one was opened. */
+    void onWriterEnded(final long sessionId) {
+        if (session != null && session.is(sessionId)) {
+            resign();
+        }
+    }
+
+    void resign() {
+        if (isServing) {
+            isServing = false;
+            replica.agents().line().standBy();
+            progress.accept("is no longer the leader: term=" + term);
+        }
+        leadership = null;
+        inquiryBarrier = 0;
+        if (endPending != null) {
+            endPending.complete(LogPoint.NONE);
+            endPending = null;
+        }
+        CloseHelper.close(session);
+        session = null;
+    }
+
+    @Override
+    public long durablePosition() {
+        return acknowledgedPosition;
+    }
+
+    @Override
+    public boolean isServing() {
+        return isServing;
+    }
+
+    @Override
+    public Future<LogPoint> confirmEnd() {
+        if (!isServing) {
+            return CompletableFuture.completedFuture(LogPoint.NONE);
+        }
+        final Future<LogPoint> end =
+                endRequested.updateAndGet(shared -> shared == null ? new CompletableFuture<>() : shared);
+        context.wakeService().run();
+        return end;
+    }
+
+    /** Callers that arrive after the barrier was requested wait for the next one. */
+    private int respondWithEnd() {
+        int work = 0;
+        if (endPending != null && leadership.acknowledgedBarrier() >= endBarrier) {
+            endPending.complete(replica.state().end());
+            endPending = null;
+            work++;
+        }
+        if (endPending == null && endRequested.get() != null) {
+            endPending = endRequested.getAndSet(null);
+            endBarrier = leadership.requestBarrier();
+            work++;
+        }
+        return work;
+    }
+
+    private int acknowledge() {
+        final int batches = leadership.onConfirmed(context.quorum().confirmedPosition(term));
+        if (leadership.acknowledgedPosition() > acknowledgedPosition) {
+            acknowledgedPosition = leadership.acknowledgedPosition();
+        }
+        if (!isServing && leadership.acknowledgedBarrier() > 0) {
+            replica.agents().line().lead(leadership.rules());
+            isServing = true;
+            progress.accept("is the leader: term=" + term + " position=" + acknowledgedPosition);
+        }
+        return batches;
+    }
+
+    /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */
+    private int completeInquiry() {
+        final ResourceInquiry inquiry = replica.agents().inquiry();
+        if (!inquiry.isAsked()) {
+            return 0;
+        }
+        if (inquiryBarrier == 0) {
+            inquiryBarrier = leadership.requestBarrier();
+        }
+        if (leadership.acknowledgedBarrier() < inquiryBarrier) {
+            return 0;
+        }
+        inquiryBarrier = 0;
+        return inquiry.answer(replica.state().fences(), replica.state().position());
+    }
+}

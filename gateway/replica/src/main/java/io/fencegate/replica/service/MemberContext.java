@@ -1,0 +1,25 @@
+package io.fencegate.replica.service;
+
+import io.fencegate.replica.quorum.QuorumState;
+import io.fencegate.storage.FailStop;
+import io.fencegate.storage.GatewayConfig;
+
+/**
+ * The objects that the service shares with the rest of its member.
+ *
+ * @param config the gateway's settings
+ * @param quorum the state of the confirmations
+ * @param authenticator the credentials for the log
+ * @param disk watches the free space
+ * @param wakeService ends the service thread's sleep
+ * @param wakeConsensus ends the sleep of the thread that runs the consensus module and the media driver
+ * @param failStop called when a background agent fails
+ */
+public record MemberContext(
+        GatewayConfig config,
+        QuorumState quorum,
+        LogAuthenticator authenticator,
+        DiskWatch disk,
+        Runnable wakeService,
+        Runnable wakeConsensus,
+        FailStop failStop) {}

@@ -1,0 +1,53 @@
+package io.fencegate.sequencer.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.fencegate.core.access.AccessChange;
+import io.fencegate.core.access.AccessTable;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.sequencer.egress.AccessPublisher;
+
+/**
+ * Handles the commands that read and change access rules. Removing a right drops every watch, so each watcher must
+ * watch again and is authorized again.
+ *
+ * <p>Runs on the service thread.
+ */
+final class AccessProcessor {
+    private final AccessPublisher egress = new AccessPublisher();
+    private final AccessTable access;
+    private final ResponseRouter responses;
+    private final WatchRouter watches;
+
+    AccessProcessor(final AccessTable access, final ResponseRouter responses, final WatchRouter watches) {
+        this.access = access;
+        this.responses = responses;
+        this.watches = watches;
+    }
+
+    void change(final AccessChange change, final ClientSession session, final Principal principal) {
+        final long revisionBefore = access.revision();
+        final LeaseVerdict refusal = access.change(change, principal);
+        if (refusal != null) {
+            responses.onRefused(session, change.clientId(), change.requestId(), refusal);
+            return;
+        }
+        if (!change.isAllowed() && access.revision() != revisionBefore) {
+            watches.onRightsRemoved();
+        }
+        responses.onSent(egress.onChanged(session, change, access));
+    }
+
+    void describe(
+            final long clientId,
+            final long requestId,
+            final int from,
+            final ClientSession session,
+            final Principal principal) {
+        if (access.mayOperate(principal)) {
+            responses.onSent(egress.onPage(session, clientId, requestId, access, from));
+        } else {
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
+        }
+    }
+}

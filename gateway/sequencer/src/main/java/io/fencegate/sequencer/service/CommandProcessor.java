@@ -1,0 +1,288 @@
+package io.fencegate.sequencer.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.fencegate.core.access.AccessChange;
+import io.fencegate.core.access.Principal;
+import io.fencegate.core.access.Right;
+import io.fencegate.core.grant.LeaseVerdict;
+import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.grant.Sealer;
+import io.fencegate.core.lease.LeaseTable;
+import io.fencegate.core.lease.command.CachedCommandKind;
+import io.fencegate.core.lease.command.DecodedCommand;
+import io.fencegate.core.lease.command.Label;
+import io.fencegate.core.lease.command.LeasePage;
+import io.fencegate.core.lease.command.LimitChange;
+import io.fencegate.sequencer.bootstrap.BootstrapTracker;
+import io.fencegate.sequencer.bootstrap.ChangeKeyCommand;
+import io.fencegate.sequencer.bootstrap.SealKeyTracker;
+import io.fencegate.sequencer.egress.PagePublisher;
+import io.fencegate.sequencer.ingress.LeaseCommandHandler;
+import org.agrona.DirectBuffer;
+
+/**
+ * Processes each decoded command. For a lease command, it checks that the sender may act for the client, expires a few
+ * overdue leases and waits, and applies the command to the lease table, which responds through the
+ * {@link ResponseRouter}.
+ *
+ * <p>Runs on the service thread.
+ */
+final class CommandProcessor implements LeaseCommandHandler {
+    /** The budget for expiries and their watch notifications before each command. One expiry may exceed it. */
+    private static final int SWEEP_PER_COMMAND = 4;
+
+    /** The maximum number of leases examined for one page. A million may have expired but not yet been removed. */
+    private static final int SCAN_PER_PAGE = 1000;
+
+    private final LeaseTable table;
+    private final AccessProcessor access;
+    private final ResponseRouter responses;
+    private final ListProcessor lists;
+    private final SessionLabels labels;
+    private final BootstrapTracker bootstrap;
+    private final SealKeyTracker keys;
+    private final LeasePage page = new LeasePage();
+    private final DecodedCommand unwatch = new DecodedCommand();
+    private ClientSession session;
+    private Principal principal;
+    private long logTimeMs;
+    private long logPosition;
+
+    CommandProcessor(
+            final LeaseTable table,
+            final AccessProcessor access,
+            final ResponseRouter responses,
+            final BootstrapTracker bootstrap,
+            final SealKeyTracker keys,
+            final SessionLabels labels,
+            final IdentityRouter identities) {
+        this.table = table;
+        this.access = access;
+        this.responses = responses;
+        this.bootstrap = bootstrap;
+        this.keys = keys;
+        this.labels = labels;
+        lists = new ListProcessor(table, identities);
+    }
+
+    /** Sets the session, principal, log time and end position of the next command. */
+    void setContext(
+            final ClientSession commandSession,
+            final Principal commandPrincipal,
+            final long commandLogTimeMs,
+            final long commandLogPosition) {
+        session = commandSession;
+        principal = commandPrincipal;
+        logTimeMs = commandLogTimeMs;
+        logPosition = commandLogPosition;
+    }
+
+    @Override
+    public void onAcquire(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.acquire(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onRenew(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.renew(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onRelease(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.release(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onCancelWait(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.cancelWait(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onRevoke(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.revoke(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onRaiseFloor(final DecodedCommand command) {
+        if (tryStart(command)) {
+            // Only an operator's command names no resource. It needs the operator's rights instead of a proof.
+            final boolean isOperatorCommand = command.nameLength() == 0;
+            final CachedCommandKind kind =
+                    isOperatorCommand ? CachedCommandKind.SET_FLOOR : CachedCommandKind.RAISE_FLOOR;
+            table.raiseFloor(kind, command, isOperatorCommand || hasValidProof(command), logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onDescribe(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.describe(command, logTimeMs);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onWatch(final DecodedCommand command) {
+        if (tryStart(command)) {
+            table.watch(command, session.id());
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onUnwatch(final long clientId, final long requestId, final long watchRequestId) {
+        if (tryStart(unwatch.from(clientId, requestId).waitRequestId(watchRequestId))) {
+            table.unwatch(unwatch);
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onListLeases(
+            final long clientId,
+            final long requestId,
+            final DirectBuffer buffer,
+            final int prefixOffset,
+            final int prefixLength,
+            final int afterOffset,
+            final int afterLength) {
+        if (!isAdmitted(clientId, requestId)) {
+            return;
+        }
+        if (!table.access().allows(principal, Right.WATCH, buffer, prefixOffset, prefixLength)) {
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
+            return;
+        }
+        page.prefix(buffer, prefixOffset, prefixLength)
+                .after(buffer, afterOffset, afterLength)
+                .atMost(PagePublisher.LEASES_MAX, SCAN_PER_PAGE);
+        responses.onSent(lists.send(session, clientId, requestId, page, logTimeMs));
+    }
+
+    @Override
+    public void onChangeKey(final ChangeKeyCommand change) {
+        if (tryStart(change.clientId(), change.requestId())) {
+            final LeaseVerdict refusal =
+                    table.access().mayOperate(principal) ? keys.change(change, logPosition) : LeaseVerdict.NOT_ALLOWED;
+            if (refusal == null) {
+                responses.onKeys(session, change.clientId(), change.requestId(), keys.live());
+            } else {
+                responses.onRefused(session, change.clientId(), change.requestId(), refusal);
+            }
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onDescribeKeys(final long clientId, final long requestId) {
+        if (tryStart(clientId, requestId)) {
+            responses.onKeys(session, clientId, requestId, keys.live());
+            responses.onCommandEnd();
+        }
+    }
+
+    @Override
+    public void onChangeAccess(final AccessChange change) {
+        if (isAdmitted(change.clientId(), change.requestId())) {
+            access.change(change, session, principal);
+        }
+    }
+
+    @Override
+    public void onDescribeAccess(final long clientId, final long requestId, final int from) {
+        if (isAdmitted(clientId, requestId)) {
+            access.describe(clientId, requestId, from, session, principal);
+        }
+    }
+
+    @Override
+    public void onChangeLimits(final LimitChange change) {
+        if (isAdmitted(change.clientId(), change.requestId())) {
+            final LeaseVerdict refusal =
+                    table.access().mayOperate(principal) ? table.limits().change(change) : LeaseVerdict.NOT_ALLOWED;
+            if (refusal == null) {
+                responses.onLimits(session, change.clientId(), change.requestId(), table.limits());
+            } else {
+                responses.onRefused(session, change.clientId(), change.requestId(), refusal);
+            }
+        }
+    }
+
+    @Override
+    public void onDescribeLimits(final long clientId, final long requestId) {
+        if (isAdmitted(clientId, requestId)) {
+            responses.onLimits(session, clientId, requestId, table.limits());
+        }
+    }
+
+    /** Accepted at every feature level and before bootstrap. It must not change state that an older member also has. */
+    @Override
+    public void onIdentify(final long clientId, final long requestId, final Label label) {
+        labels.put(session.id(), clientId, label);
+    }
+
+    @Override
+    public void onMalformed(final long clientId, final long requestId) {
+        responses.onRefused(session, clientId, requestId, LeaseVerdict.MALFORMED);
+    }
+
+    /** Verifies a gateway's proof that it opened the command's token. Without a live key, no proof is valid. */
+    private boolean hasValidProof(final DecodedCommand command) {
+        final Sealer sealer = keys.sealer();
+        return command.nameLength() <= ResourceName.LENGTH_MAX
+                && sealer.proves(
+                        command.proof(),
+                        command.token(),
+                        command.provenClientId(),
+                        command.nameBuffer(),
+                        command.nameOffset(),
+                        command.nameLength());
+    }
+
+    /** Prepares a command for the lease table. Returns false if it has been refused instead. */
+    private boolean tryStart(final DecodedCommand command) {
+        command.by(principal).label(labels.labelOf(session.id(), command.clientId()));
+        return tryStart(command.clientId(), command.requestId());
+    }
+
+    private boolean tryStart(final long clientId, final long requestId) {
+        if (!isAdmitted(clientId, requestId)) {
+            return false;
+        }
+        responses.onCommandStart(session, clientId);
+        table.sweep(logTimeMs, SWEEP_PER_COMMAND);
+        return true;
+    }
+
+    /**
+     * Refuses a command before bootstrap, when the limits are not yet agreed. Also refuses a client ID that belongs to
+     * another principal, before that client's responses could be routed to this session.
+     */
+    private boolean isAdmitted(final long clientId, final long requestId) {
+        if (!bootstrap.isBootstrapped()) {
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_FOUNDED);
+            return false;
+        }
+        if (!table.isOwner(principal, clientId)) {
+            responses.onRefused(session, clientId, requestId, LeaseVerdict.NOT_ALLOWED);
+            return false;
+        }
+        return true;
+    }
+}

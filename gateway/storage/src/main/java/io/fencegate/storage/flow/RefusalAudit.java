@@ -1,0 +1,91 @@
+package io.fencegate.storage.flow;
+
+import io.fencegate.core.fence.FenceTable;
+import io.fencegate.core.fence.OpenRequest;
+import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.core.grant.Verdict;
+import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.PendingWrite;
+import io.fencegate.storage.session.RefusalLimit;
+import io.fencegate.storage.session.Session;
+
+/**
+ * Journals the refusals that are audited, within the rate limit and while there is room. Event loop only; does not
+ * allocate.
+ */
+final class RefusalAudit {
+    private final FenceTable fences;
+    private final Recorder recorder;
+    private final RefusalLimit limit;
+    private final Tally counters;
+    private final RefusedRequest refusal = new RefusedRequest();
+    private long nowNs;
+
+    RefusalAudit(final FenceTable fences, final Recorder recorder, final RefusalLimit limit, final Tally counters) {
+        this.counters = counters;
+        this.fences = fences;
+        this.recorder = recorder;
+        this.limit = limit;
+    }
+
+    void onDutyCycle(final long nowNs) {
+        this.nowNs = nowNs;
+    }
+
+    /** Journals an open that was refused on arrival. {@code handle} may be {@link FenceTable#NO_HANDLE}. */
+    void onOpen(final Verdict verdict, final Session session, final OpenRequest open, final int handle) {
+        if (!mayJournal(verdict, handle, open.nameLength())) {
+            return;
+        }
+        final PendingWrite write = session.pendingWrite();
+        if (write.belongsTo(open.token())) {
+            refusal.request(verdict, open.token(), write.sequence(), open.clientId())
+                    .payload(write.payloadLength(), write.payloadCrc());
+        } else {
+            refusal.request(verdict, open.token(), 0, open.clientId());
+        }
+        if (handle == FenceTable.NO_HANDLE) {
+            refusal.nameOf(open);
+        } else {
+            refusal.resource(handle, fences.tokenLeast(handle));
+        }
+        append(session, handle);
+    }
+
+    /** Journals an open that was overtaken by another while its fence was being synced. */
+    void onOvertakenOpen(final Session session, final Answer response, final int handle) {
+        if (!mayJournal(response.verdict(), handle, 0)) {
+            return;
+        }
+        refusal.request(response.verdict(), response.token(), 0, session.clientId())
+                .resource(handle, fences.tokenLeast(handle));
+        append(session, handle);
+    }
+
+    void onWrite(final Verdict verdict, final Session session, final WriteRequest write) {
+        final int handle = write.handle();
+        if (!mayJournal(verdict, handle, 0)) {
+            return;
+        }
+        refusal.request(verdict, write.token(), write.sequence(), session.clientId())
+                .payload(write.payloadLength(), write.payloadCrc())
+                .resource(handle, fences.tokenLeast(handle));
+        append(session, handle);
+    }
+
+    private boolean mayJournal(final Verdict verdict, final int handle, final int nameLength) {
+        if (!verdict.isAudited() || !limit.tryJournal(handle, nowNs)) {
+            return false;
+        }
+        if (!recorder.hasRoom(nameLength)) {
+            limit.omit(handle);
+            return false;
+        }
+        return true;
+    }
+
+    private void append(final Session session, final int handle) {
+        recorder.appendRefused(refusal.identity(session.identity()).omitted(limit.takeOmitted(handle)));
+        counters.onRefusalJournaled(refusal, fences);
+    }
+}

@@ -1,0 +1,44 @@
+package io.fencegate.storage.transport;
+
+import io.aeron.ExclusivePublication;
+import io.fencegate.codecs.WireLimits;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Holds one message for one client until its publication accepts it.
+ *
+ * <p>Used by the thread of the agent that serves the client; does not allocate.
+ */
+public final class PendingMessage {
+    private final UnsafeBuffer message;
+    private final ExclusivePublication publication;
+    private int length;
+
+    /** Allocates room for a message of {@code lengthMax} bytes, including its header. */
+    public PendingMessage(final ExclusivePublication publication, final int lengthMax) {
+        this.publication = publication;
+        message = new UnsafeBuffer(new byte[lengthMax]);
+    }
+
+    /**
+     * Returns the buffer in which to encode the next message, at offset 0. Write to it only after a successful
+     * {@link #flush}.
+     */
+    public UnsafeBuffer message() {
+        return message;
+    }
+
+    /** Marks the encoded message as pending. {@code bodyLength} excludes its header. */
+    public void put(final int bodyLength) {
+        length = WireLimits.HEADER_LENGTH + bodyLength;
+    }
+
+    /** Sends the pending message. Returns false under back pressure; no other message may be put until it succeeds. */
+    public boolean flush() {
+        if (length > 0 && publication.offer(message, 0, length) < 0) {
+            return false;
+        }
+        length = 0;
+        return true;
+    }
+}
