@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.app.launch.MemberAddresses;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencePin;
 import io.fencegate.client.FencedWriter;
@@ -29,6 +30,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,17 +62,23 @@ class ReclaimSurvivalTest {
 
     @Test
     void followersAndIdleHoldersOutliveReclaimsAndARestart() throws IOException {
-        outliveReclaimsAndARestart("1");
+        outliveReclaimsAndARestart("--gateways=1");
     }
 
     @Test
     @Tag("full")
     void theyDoSoAtAReplicatedGateway() throws IOException {
-        outliveReclaimsAndARestart("3");
+        // The client keeps its addresses, and without gateway.members each start of up picks new ports.
+        final String members = MemberAddresses.free(3).stream()
+                .map(member -> member.at(member.ingressPort()))
+                .collect(Collectors.joining(","));
+        outliveReclaimsAndARestart("--gateways=3", "--set=gateway.members=" + members);
     }
 
-    private void outliveReclaimsAndARestart(final String gateways) throws IOException {
-        final String[] settings = {"--gateways", gateways, "--set", "tokens.issuer=etcd", "--set", "fences.capacity=3"};
+    private void outliveReclaimsAndARestart(final String... gateways) throws IOException {
+        final String[] settings = Stream.concat(
+                        Stream.of(gateways), Stream.of("--set", "tokens.issuer=etcd", "--set", "fences.capacity=3"))
+                .toArray(String[]::new);
         start(settings);
         final Grant pinned = grant("pinned");
         final FencePin pin = new FencePin(client, pinned);
