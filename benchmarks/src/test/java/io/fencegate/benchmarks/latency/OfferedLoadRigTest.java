@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.app.Fencegate;
-import io.fencegate.app.process.ChildProcess;
 import io.fencegate.benchmarks.measure.Measure;
 import io.fencegate.benchmarks.measure.Outcome;
 import io.fencegate.benchmarks.peers.server.Programs;
@@ -31,10 +30,8 @@ class OfferedLoadRigTest {
     @Test
     void eachTransportGetsRowsAndAPlot() throws Exception {
         final ResultsFolder results = new ResultsFolder(directory.resolve("results"), Environment.look());
-        final List<String> launcher = Programs.java(System.getProperty("java.class.path"), Fencegate.class.getName());
-        launcher.addAll(1, ChildProcess.flags());
 
-        final List<Measure> rows = new OfferedLoadRig(launcher)
+        final List<Measure> rows = new OfferedLoadRig(Programs.ownJava(Fencegate.class))
                 .run(new Run(directory, Effort.SMOKE, Idling.YIELD, results, () -> false, what -> {}));
 
         rows.forEach(row -> assertEquals(Outcome.REPORTED, row.outcome(), row::toString));

@@ -90,7 +90,7 @@ public record Programs(List<Path> directories) {
     }
 
     /**
-     * The command of a JVM with this one's class path, and the access to the JDK that Aeron needs.
+     * The command of a JVM with this one's class path, and the access to the JDK that Aeron and Chronicle need.
      *
      * @param main its main class
      * @param args its arguments
@@ -101,7 +101,7 @@ public record Programs(List<Path> directories) {
         command.addAll(
                 1,
                 ChildProcess.flags().stream()
-                        .filter(flag -> flag.startsWith("--add-opens"))
+                        .filter(flag -> flag.startsWith("--add-") || flag.startsWith("-Dchronicle."))
                         .toList());
         return command;
     }
