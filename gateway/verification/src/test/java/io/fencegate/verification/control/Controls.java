@@ -32,7 +32,7 @@ final class Controls {
                     300,
                     Patch.call(FENCES, "checkOpen", "OffHeapFenceTable.token", "{ $_ = 0L; }"),
                     Patch.call(FENCES, "raise", "OffHeapFenceTable.token", "{ $_ = 0L; }"),
-                    Patch.call(FLOW, "openBehindFence", "FenceTable.token", "{ $_ = 0L; }"),
+                    Patch.call("io.fencegate.storage.flow.OpenFlow", "accept", "FenceTable.token", "{ $_ = 0L; }"),
                     // The gateway would stop itself at its next checkpoint.
                     Patch.call(LEDGER, "checkRaised", "UnsafeApi.getLong", "{ $_ = 0L; }")),
             Control.of(

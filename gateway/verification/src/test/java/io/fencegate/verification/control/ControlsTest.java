@@ -78,6 +78,23 @@ class ControlsTest {
                 + " others=" + others);
     }
 
+    /** The default build runs only a sample of the faults, so a change of the code could outdate the others unnoticed. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("singleGatewayFaults")
+    void fitsTheShippedClasses(final Control control) throws ClassNotFoundException {
+        final PatchedClasses classes = new PatchedClasses(control.patches());
+
+        for (final Patch patch : control.patches()) {
+            Class.forName(patch.className(), true, classes);
+        }
+
+        assertEquals(List.of(), classes.unplanted());
+    }
+
+    static List<Control> singleGatewayFaults() {
+        return Controls.ALL;
+    }
+
     @Test
     void aPatchThatFitsNothingIsRefused() {
         final Patch unknown = Patch.body("io.fencegate.core.grant.Token", "noSuchMethod", "{ }");
