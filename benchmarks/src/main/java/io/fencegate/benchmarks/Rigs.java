@@ -13,6 +13,7 @@ import io.fencegate.benchmarks.recovery.RecoveryRig;
 import io.fencegate.benchmarks.recovery.RestartRig;
 import io.fencegate.benchmarks.rig.Rig;
 import io.fencegate.benchmarks.sequencer.AcquireRig;
+import io.fencegate.benchmarks.steps.LockMemoryRig;
 import io.fencegate.benchmarks.steps.MemoryRig;
 import io.fencegate.benchmarks.steps.TableRig;
 import io.fencegate.benchmarks.steps.write.StepsRig;
@@ -36,6 +37,7 @@ final class Rigs {
             new MemberAllocationRig(),
             new AcquireRig(),
             new MemoryRig(),
+            new LockMemoryRig(HOME),
             new RecoveryRig(),
             new RestartRig(),
             new FirstWritesRig(),
