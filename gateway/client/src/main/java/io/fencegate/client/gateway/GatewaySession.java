@@ -17,15 +17,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * One session with a gateway, from its Hello to its end. A session that is lost stays lost: its owner begins a new one.
- *
+ * One session with a gateway, and the writers' transport while it is active. A lost session stays lost.
  * <pre>
  *   CONNECTING --connected, Hello sent--> GREETING --Welcome--> ACTIVE
- *        \                                    |                   |
- *         `-----------------------------------+-------------------+--> LOST
+ *        \                                   |                    |
+ *         `----------------------------------+--------------------+--> LOST
  * </pre>
  *
- * <p>The client's thread. Nothing blocks; writes and their answers do not allocate.
+ * <p>Used on the client's thread. Nothing blocks, and writes and their responses do not allocate. The {@code offer}
+ * methods return false or 0 if nothing was sent.
  */
 public final class GatewaySession implements SessionPort, AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -59,28 +59,17 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
     private record Close(int handle, long token) {}
 
-    /**
-     * Begins a session: asks for its two streams, and waits for nobody.
-     *
-     * @param aeron client of the media driver
-     * @param gateway where it is
-     * @param clientId of the caller
-     * @param number of this session, as the caller counts them, positive
-     * @throws io.aeron.exceptions.AeronException if the media driver is not there
-     */
+    /** Starts a session without a label. */
     public GatewaySession(final Aeron aeron, final GatewayPlace gateway, final long clientId, final long number) {
         this(aeron, gateway, clientId, number, "");
     }
 
     /**
-     * Begins a session that sends a label before its first request.
+     * Starts a session: requests its two streams, without waiting for them.
      *
-     * @param aeron client of the media driver
-     * @param gateway where it is
-     * @param clientId of the caller
-     * @param number of this session, as the caller counts them, positive
-     * @param label a valid label; empty sends none
-     * @throws io.aeron.exceptions.AeronException if the media driver is not there
+     * @param number identifies the session within its client; positive
+     * @param label sent before the first request, unless it is empty
+     * @throws io.aeron.exceptions.AeronException if the media driver is gone
      */
     public GatewaySession(
             final Aeron aeron, final GatewayPlace gateway, final long clientId, final long number, final String label) {
@@ -101,12 +90,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 this::lose);
     }
 
-    /**
-     * Takes in answers, says Hello once connected, keeps the session alive, and notices its end.
-     *
-     * @param realNs a monotonic clock's time
-     * @return work done
-     */
+    /** Runs one duty cycle: receives responses, sends {@code Hello} and keep-alives, and detects the session's end. */
     public int poll(final long realNs) {
         nowNs = realNs;
         if (state == GatewaySessionState.LOST || publisher == null && !isAdded()) {
@@ -130,9 +114,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     /**
-     * Takes in the responses that an active session awaits. It does not replace {@link #poll}.
-     *
-     * @return how many
+     * Receives the responses that an active session awaits, and returns their number. It does not replace
+     * {@link #poll}.
      */
     public int pollResponses() {
         return pending > 0 && state == GatewaySessionState.ACTIVE ? connection.poll() : 0;
@@ -158,18 +141,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return 1;
     }
 
-    /**
-     * Sends a write.
-     *
-     * @param handle of the resource
-     * @param token of the writer
-     * @param sequence of the write
-     * @param payloadCrc CRC32C of the payload
-     * @param buffer holding the payload
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return false if nothing was sent
-     */
     @Override
     public boolean offerWrite(
             final int handle,
@@ -186,12 +157,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return true;
     }
 
-    /**
-     * Sends an open.
-     *
-     * @param writer that is told the answer
-     * @return the correlationId of its answer, or 0 if nothing was sent
-     */
     @Override
     public long offerOpen(final WriterSession writer) {
         if (!hasRoom()
@@ -213,17 +178,12 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 
-    /**
-     * Asks the gateway not to reclaim a fence while this session lasts.
-     *
-     * @param token of the fence
-     * @return false if nothing was sent
-     */
+    /** Asks the gateway not to reclaim a fence while this session lasts. */
     public boolean offerPin(final long token) {
         return hasRoom() && onOffered(publisher.pin(token));
     }
 
-    /** Sends a read. @param resource to read @return false if nothing was sent */
+    /** Sends a read, whose response appears in {@link #reply()}. */
     public boolean offerRead(final String resource) {
         return hasRoom() && onReadOffered(publisher.read(correlationId + 1, resource));
     }
@@ -296,7 +256,6 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return isSent;
     }
 
-    /** Gives the session up. @param reason as {@code name=value} */
     @Override
     public void lose(final String reason) {
         if (state != GatewaySessionState.LOST) {
@@ -305,34 +264,34 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
     }
 
-    /** Answer to the read sent last. @return null while there is none */
+    /** {@return the response to the last read, or null until it arrives} */
     public GatewayReply reply() {
         return reply;
     }
 
-    /** This session, as the client counts them. @return positive */
+    /** Stays the same after the session is lost. The writers get another port in their next duty cycle. */
     @Override
     public long number() {
         return number;
     }
 
-    /** Who the gateway is. @return null before its Welcome */
+    /** {@return the gateway's identity, or null before its {@code Welcome}} */
     @Override
     public GatewayIdentity identity() {
         return identity;
     }
 
-    /** Whether the gateway has answered more than the Hello. @return true from then on */
+    /** {@return whether any response has followed the {@code Welcome}} */
     public boolean hasServed() {
         return responses > 0;
     }
 
-    /** Counts the responses after the Welcome. @return from 0 */
+    /** {@return the number of responses after the {@code Welcome}} */
     public long responses() {
         return responses;
     }
 
-    /** Whether a request awaits its response. @return false if all have one */
+    /** {@return whether a request awaits its response} */
     public boolean isWaiting() {
         return pending > 0;
     }
@@ -347,40 +306,38 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
     }
 
-    /** When answers were taken in last. @return the time that was given to that poll */
+    /** {@return the time that was passed to the last {@link #poll}} */
     public long polledNs() {
         return nowNs;
     }
 
-    /** Whether requests can be sent. @return true from the Welcome on, until the session is lost */
+    /** {@return whether requests can be sent} */
     public boolean isActive() {
         return state == GatewaySessionState.ACTIVE;
     }
 
-    /** Whether the session is over. @return true for good */
     public boolean isLost() {
         return state == GatewaySessionState.LOST;
     }
 
-    /** Why the session was lost. @return empty if it was not */
+    /** {@return why the session was lost; empty if it was not} */
     @Override
     public String lossReason() {
         return lossReason;
     }
 
-    /** The verdict that refused the Hello. @return null if none did */
+    /** {@return the verdict that refused the {@code Hello}, or null} */
     @Override
     public Verdict refusal() {
         return refusal;
     }
 
-    /** Longest payload that the gateway takes. @return in bytes */
     @Override
     public int payloadLengthMax() {
         return payloadLengthMax;
     }
 
-    /** Says Goodbye if anybody listens, and closes both streams. */
+    /** Sends {@code Goodbye} if the session is active, and closes both streams. */
     @Override
     public void close() {
         if (state == GatewaySessionState.ACTIVE && !onOffered(publisher.goodbye(clientId))) {
@@ -390,7 +347,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         connection.close();
     }
 
-    /** The decoded answers, on the client's thread. */
+    /** Routes the decoded responses. */
     private final class Answers implements GatewayAnswers {
         @Override
         public void onWelcome(

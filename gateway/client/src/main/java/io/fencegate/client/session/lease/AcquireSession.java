@@ -5,27 +5,22 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 
 /**
- * One acquire until its outcome: a grant out of the queue is renewed at once, and a wait that is given up is cancelled at
- * the sequencer, whose word decides: a lease that was granted just before is the caller's, and ends soon if nobody renews it.
- *
- * <p>One thread.
+ * The acquire phase of a lease. A lease that is granted from the queue runs only briefly, so it is renewed at once. A
+ * wait that the caller gives up is cancelled at the sequencer, which decides the race with a grant. Not thread-safe.
  */
 public final class AcquireSession {
-    /** How an acquire stands. */
+    /** The states of an acquire. Those from {@link #GRANTED} on are final. */
     public enum State {
-        /** The answer, or the end of the wait, is awaited. */
+        /** Awaiting the response, or waiting in the queue. */
         ACQUIRING,
-        /** The wait was given up, and the sequencer is asked to end it. */
+        /** Asking the sequencer to end the wait. */
         CANCELLING,
-        /** A lease out of the queue is renewed. */
+        /** Renewing a lease that was granted from the queue. */
         RENEWING,
-        /** The lease was granted. */
         GRANTED,
-        /** The sequencer refused, or the lease ended before this client knew of it. */
+        /** The sequencer refused, or the lease ended before this client learned of it. */
         REFUSED,
-        /** The wait was given up. */
         CANCELLED,
-        /** The time was over. */
         TIMED_OUT
     }
 
@@ -40,13 +35,7 @@ public final class AcquireSession {
     private boolean isDeadlineShortened;
     private boolean isResubmitted;
 
-    /**
-     * An acquire that was begun.
-     *
-     * @param acquire the command
-     * @param requestIds for the commands that follow
-     * @param callTimeoutNs how long to try to cancel, once the wait is given up
-     */
+    /** Tracks an acquire that has been started. {@code callTimeoutNs} limits a cancellation. */
     public AcquireSession(final LeaseCommand acquire, final RequestIds requestIds, final long callTimeoutNs) {
         this.callTimeoutNs = callTimeoutNs;
         this.acquire = acquire;
@@ -54,7 +43,7 @@ public final class AcquireSession {
         this.decisive = acquire;
     }
 
-    /** The caller gives up. */
+    /** Requests cancellation. */
     public void giveUp() {
         isCancelRequested = true;
     }
@@ -65,11 +54,8 @@ public final class AcquireSession {
     }
 
     /**
-     * Goes on from what was answered.
-     *
-     * @param nowNs the time of the calls
-     * @return a command that is to be begun now, or null. Whatever becomes of a CANCEL_WAIT at the time's end, it is
-     *     nobody's any more
+     * Applies the responses so far, and returns the command to start now, or null. After a timeout that may be a last
+     * {@code CANCEL_WAIT}, whose result does not matter.
      */
     public LeaseCommand next(final long nowNs) {
         switch (state) {
@@ -99,7 +85,7 @@ public final class AcquireSession {
             acquire.onChanged();
         }
         if (!acquire.isQueued()) {
-            // Asked before the sequencer has taken up the acquire, it might end nothing, and the acquire come later.
+            // A cancel could overtake an acquire that is not known to be queued, and would then end nothing.
             return null;
         }
         state = State.CANCELLING;
@@ -117,7 +103,7 @@ public final class AcquireSession {
         } else if (cancel.isTimedOut()) {
             state = State.TIMED_OUT;
         } else {
-            // It no longer waits: what became of it, the sequencer says if it is asked again.
+            // The wait has ended already. Repeating the acquire makes the sequencer report how.
             state = State.ACQUIRING;
             isCancelRequested = cancel.answer().verdict() == LeaseVerdict.NOT_WAITING;
             acquire.answer().forgetPlace();
@@ -152,7 +138,7 @@ public final class AcquireSession {
         return null;
     }
 
-    /** The sequencer answered, and has forgotten how: a client that was granted the lease gets its own grant again. */
+    /** The sequencer has forgotten its response. If that was a grant, a new acquire returns the same grant. */
     private LeaseCommand resubmit() {
         state = State.ACQUIRING;
         isResubmitted = true;
@@ -174,40 +160,35 @@ public final class AcquireSession {
         state = verdict == LeaseVerdict.LEASE_LOST ? State.REFUSED : State.GRANTED;
     }
 
-    /** How it stands. @return its state */
     public State state() {
         return state;
     }
 
-    /** Whether the outcome is known. @return true from then on */
     public boolean isDone() {
         return state.compareTo(State.GRANTED) >= 0;
     }
 
-    /** Whether the wait may still stand at the sequencer. @return false once the sequencer has answered, or never heard */
+    /** {@return whether the acquire may still be in the sequencer's queue} */
     public boolean mayWait() {
-        return acquire.pace().isSent()
-                && acquire.waitMs() > 0
-                && !isDone()
-                && !acquire.answer().isFinal();
+        return !isDone() && acquire.mayBeQueued();
     }
 
-    /** The command that all is about. @return the acquire */
+    /** {@return the current acquire command} */
     public LeaseCommand acquire() {
         return acquire;
     }
 
-    /** The answer that decides. @return of the acquire, or of the renewal behind it */
+    /** {@return the deciding response: that of the acquire, or of the renewal after it} */
     public LeaseAnswer outcome() {
         return decisive.answer();
     }
 
-    /** When the command of the deciding answer was sent first. @return by the process's monotonic clock, in nanoseconds */
+    /** {@return when the deciding command was first sent, by the monotonic clock} */
     public long firstSentNs() {
         return decisive.pace().firstSentNs();
     }
 
-    /** The grant, once there is one. @return as answered last */
+    /** {@return the grant as last confirmed} There must be one. */
     public Grant grant() {
         return new Grant(
                 acquire.resource(),

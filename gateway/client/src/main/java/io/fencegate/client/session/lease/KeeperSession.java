@@ -10,22 +10,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps one lease: says when to renew it, and what to tell its holder.
- *
+ * The renewal phase of a lease: decides when to renew it, and which events to report.
  * <pre>
- *   confirmed       renewal due         danger            unconfirmed
- *      |---- ttl/3 ------|----- ttl/3 -----|----- ttl/3 ------|----->  our clock
- *      when the confirmed renewal was sent for the first time
+ *   confirmed         renewal due       danger            unconfirmed
+ *   |----- ttl/3 -----|----- ttl/3 -----|----- ttl/3 -----|----->  local clock
+ *   first send of the confirmed renewal
  * </pre>
  *
- * <p>The sequencer's time begins when it hears of a renewal, so that a lease confirmed by a renewal sent at some moment
- * runs at least a TTL from that moment, as long as our clock and the log's run alike. What our clock says is only told;
- * whether the lease is lost, the sequencer says. It is never acquired again.
+ * <p>The TTL restarts when the sequencer receives a renewal, so the lease lasts at least one TTL from the first send,
+ * as long as both clocks run at the same rate. The local clock only causes warnings; the sequencer decides whether the
+ * lease is lost. A lost lease is never acquired again.
  *
- * <p>One thread; a time is the process's monotonic clock in nanoseconds, in which a pause counts in full.
+ * <p>Times are those of the monotonic clock, in which a pause counts in full. Not thread-safe.
  */
 public final class KeeperSession {
-    /** Least time between two renewals, in nanoseconds, however short the TTL is. */
+    /** The shortest time between two renewals, in nanoseconds, however short the TTL is. */
     public static final long RENEW_INTERVAL_MIN_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int JITTER_PARTS = 10;
@@ -47,13 +46,10 @@ public final class KeeperSession {
     private boolean isLossReported;
 
     /**
-     * Keeps a lease. Its first renewal is due at once, however young the grant is.
+     * Starts to keep a lease. The first renewal is due at once.
      *
-     * @param grant of the lease
-     * @param remainingMs what was left of it when it was granted or renewed, in milliseconds
-     * @param firstSentNs when the command that it was granted or renewed by was sent for the first time
-     * @param nowNs the time
-     * @param jitter spreads the renewals
+     * @param remainingMs the time that was left when the lease was granted or last renewed
+     * @param firstSentNs when that command was first sent
      */
     public KeeperSession(
             final Grant grant, final long remainingMs, final long firstSentNs, final long nowNs, final Jitter jitter) {
@@ -62,18 +58,12 @@ public final class KeeperSession {
         this.firstSentNs = firstSentNs;
         this.jitter = jitter;
         this.ttlNs = TimeUnit.MILLISECONDS.toNanos(grant.ttlMs());
-        // When the sequencer answered is not known, but not before it was asked.
+        // The sequencer cannot have responded before the command was sent.
         this.confirmedUntilNs = firstSentNs + Math.min(ttlNs, leftNs());
         this.renewAtNs = nowNs;
     }
 
-    /**
-     * The renewal that is to be begun now.
-     *
-     * @param nowNs the time
-     * @param requestIds for its number
-     * @return null if none is due, or one is under way
-     */
+    /** Returns the renewal to start now, or null if none is due or one is in flight. */
     public LeaseCommand next(final long nowNs, final RequestIds requestIds) {
         if (!isRenewalDue(nowNs)) {
             return null;
@@ -111,11 +101,8 @@ public final class KeeperSession {
     }
 
     /**
-     * Takes account of another command of this client. One that may end or shorten the lease limits the confirmed time at
-     * once, because the sequencer may apply it long before its response arrives.
-     *
-     * @param command of any kind, for any lease
-     * @param nowNs the time
+     * Takes account of another command of this client, for any lease. One that may end or shorten this lease limits the
+     * confirmed time at once, because the sequencer may apply it long before its response arrives.
      */
     public void observe(final LeaseCommand command, final long nowNs) {
         if (command == renew || !concernsLease(command)) {
@@ -179,18 +166,13 @@ public final class KeeperSession {
         }
     }
 
-    /** How long the first attempt of a renewal waits for its answer, at most. @return in nanoseconds, with jitter */
+    /** {@return the timeout of a renewal's first attempt, in nanoseconds, with jitter} */
     public long attemptNs() {
         final long attemptNs = Math.max(RENEW_INTERVAL_MIN_NS, ttlNs / 6);
         return attemptNs - jitter.draw(attemptNs / 4);
     }
 
-    /**
-     * What there is to tell, one at a time.
-     *
-     * @param nowNs the time
-     * @return NONE if there is no more
-     */
+    /** Returns the next event, or {@code NONE}. */
     public KeeperNews news(final long nowNs) {
         takeResponses(nowNs);
         if (loss != null) {
@@ -229,11 +211,10 @@ public final class KeeperSession {
         } else if (verdict == LeaseVerdict.RENEWED) {
             onRenewed(answered, nowNs);
         } else if (verdict == LeaseVerdict.LEASE_LOST || verdict == LeaseVerdict.NOT_ALLOWED && !isConfirmed(nowNs)) {
-            // Who may not renew is told nothing of the lease, and it ends with its time.
+            // A client that may not renew learns nothing about the lease, which ends with its TTL.
             onLost(answered.answer());
         } else {
-            // Another refusal says nothing of the lease (too many clients, an answer forgotten): ask again, not at
-            // once.
+            // Other refusals, such as a full client table, say nothing about the lease. Retry after a pause.
             renewAtNs = nowNs + attemptNs();
         }
     }
@@ -243,7 +224,7 @@ public final class KeeperSession {
         firstSentNs = answered.pace().firstSentNs();
         grant = new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), answer.seal());
         remainingMs = answer.remainingMs();
-        // A repeated renewal is answered with what is left by then of the time that the first one gave.
+        // The response to a repeat reports what is left of the TTL that the first attempt started.
         confirmedUntilNs = nowNs + Math.min(firstSentNs + ttlNs - nowNs, leftNs());
         final long dueNs = regularRenewalNs();
         final long soonestNs = Math.max(nowNs, firstSentNs + attemptNs());
@@ -263,37 +244,37 @@ public final class KeeperSession {
         loss = new LeaseLoss(grant.resource(), grant.token(), answer.end(), answer.token(), answer.holder());
     }
 
-    /** The grant as answered last. @return with the newest seal */
+    /** {@return the grant as last confirmed, with the newest seal} */
     public Grant grant() {
         return grant;
     }
 
-    /** What was left of the lease when the sequencer answered last. @return in milliseconds of log time */
+    /** {@return the time that was left at the last confirmation, in milliseconds of log time} */
     public long remainingMs() {
         return remainingMs;
     }
 
-    /** When the command that the sequencer answered last was sent for the first time. @return the time */
+    /** {@return when the last confirmed command was first sent} */
     public long firstSentNs() {
         return firstSentNs;
     }
 
-    /** What is left at least of the lease. @param nowNs the time @return in nanoseconds, 0 if it is not known to run */
+    /** Returns a lower bound for the time left, or 0 if the lease is not confirmed. */
     public long leftNs(final long nowNs) {
         return Math.max(0, confirmedUntilNs - nowNs);
     }
 
-    /** Whether the sequencer's last word on the lease covers the present. @param nowNs the time @return true if so */
+    /** Returns whether the last confirmation covers the given time. */
     public boolean isConfirmed(final long nowNs) {
         return loss == null && confirmedUntilNs - nowNs > 0;
     }
 
-    /** The renewal under way. @return null if there is none */
+    /** {@return the renewal in flight, or null} */
     public LeaseCommand renewal() {
         return renew;
     }
 
-    /** How the lease was lost. @return null as long as it is not */
+    /** {@return how the lease was lost, or null} */
     public LeaseLoss loss() {
         return loss;
     }

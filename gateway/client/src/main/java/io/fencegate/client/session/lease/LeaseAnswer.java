@@ -8,9 +8,8 @@ import io.fencegate.core.grant.LeaseVerdict;
 import java.util.List;
 
 /**
- * The answer to one command, as far as it is known: a place in a queue is not the last word, everything else is.
- *
- * <p>One thread.
+ * The sequencer's response to one command. The decoder fills it in through the {@code on} methods. Every response but a
+ * queue position is final. Values that a response does not carry are 0, null or empty. Not thread-safe.
  */
 public final class LeaseAnswer {
     private final LeaseCommand command;
@@ -50,15 +49,7 @@ public final class LeaseAnswer {
         this.command = command;
     }
 
-    /**
-     * The lease is the caller's.
-     *
-     * @param answer GRANTED or RENEWED
-     * @param grantToken token of the grant
-     * @param grantSeal seal of the grant
-     * @param grantTtlMs the lease's time to live
-     * @param leftMs what is left of it
-     */
+    /** Stores {@code GRANTED} or {@code RENEWED}. */
     public void onHeld(
             final LeaseVerdict answer,
             final long grantToken,
@@ -72,7 +63,7 @@ public final class LeaseAnswer {
         remainingMs = leftMs;
     }
 
-    /** The caller stands in the queue; another answer follows. @param placeInQueue from 1 */
+    /** Stores a queue position, from 1. Another response follows. */
     public void onQueued(final int placeInQueue) {
         verdict = LeaseVerdict.QUEUED;
         wasQueued = true;
@@ -81,19 +72,13 @@ public final class LeaseAnswer {
         place = placeInQueue;
     }
 
-    /** The sequencer does not take commands yet: the answer is still to come, and the command to be repeated. */
+    /** Notes that the sequencer does not accept commands yet, so that the command must be repeated. */
     public void onNotFounded() {
         isEarly = true;
         command.onChanged();
     }
 
-    /**
-     * Somebody else holds the lease.
-     *
-     * @param holderToken token of the holder
-     * @param holderId clientId of the holder
-     * @param leftMs what is left of its lease
-     */
+    /** Stores {@code DENIED}: another client holds the lease. */
     public void onDenied(final long holderToken, final long holderId, final long leftMs) {
         end(LeaseVerdict.DENIED);
         token = holderToken;
@@ -101,29 +86,22 @@ public final class LeaseAnswer {
         remainingMs = leftMs;
     }
 
-    /** The sequencer named the holder in a refusal. @param identity its label and principal */
+    /** Adds the holder's identity to a refusal. */
     public void onHolderIdentity(final HolderIdentity identity) {
         holderIdentity = identity;
     }
 
-    /** The label and principal of {@link #holder}. @return UNKNOWN if the sequencer sent none */
+    /** {@return the label and principal of {@link #holder()}, if the sequencer sent them} */
     public HolderIdentity holderIdentity() {
         return holderIdentity;
     }
 
-    /** It was done, and that is all to say. @param answer RELEASED or CANCELLED */
+    /** Stores {@code RELEASED} or {@code CANCELLED}. */
     public void onDone(final LeaseVerdict answer) {
         end(answer);
     }
 
-    /**
-     * Any other refusal.
-     *
-     * @param refusal the verdict
-     * @param currentToken token of the holder; 0 if none
-     * @param currentHolder clientId of the holder; 0 if none
-     * @param leaseEnd how the caller's lease ended, where it was lost
-     */
+    /** Stores any other refusal, with the current holder if there is one. */
     public void onRefused(
             final LeaseVerdict refusal, final long currentToken, final long currentHolder, final LeaseEnd leaseEnd) {
         end(refusal);
@@ -132,31 +110,19 @@ public final class LeaseAnswer {
         end = leaseEnd;
     }
 
-    /**
-     * Leases were listed.
-     *
-     * @param leases in the order of their names
-     * @param last name behind which the next page begins; null if this is the last one
-     */
+    /** Stores a page of leases. {@code last} is the name after which the next page starts, or null if there is none. */
     public void onPage(final List<HeldLease> leases, final String last) {
         end(null);
         ownDetails().page = leases;
         ownDetails().pageLast = last;
     }
 
-    /** A resource was described. @param described who holds it */
     public void onDescribed(final LeaseState described) {
         end(null);
         ownDetails().state = described;
     }
 
-    /**
-     * Somebody's lease was ended.
-     *
-     * @param freshToken of the caller
-     * @param freshSeal of the caller's grant
-     * @param revoked what was ended: its token and holder
-     */
+    /** Stores {@code REVOKED}, with the caller's new token and the lease that was ended. */
     public void onRevoked(final long freshToken, final long freshSeal, final LeaseState revoked) {
         end(LeaseVerdict.REVOKED);
         token = freshToken;
@@ -164,37 +130,29 @@ public final class LeaseAnswer {
         ownDetails().state = revoked;
     }
 
-    /** The next token is above the one told. @param answer FLOOR_RAISED or FLOOR_KEPT @param offset of the terms now */
+    /** Stores {@code FLOOR_RAISED} or {@code FLOOR_KEPT}, with the current term offset. */
     public void onFloor(final LeaseVerdict answer, final long offset) {
         end(answer);
         ownDetails().termOffset = offset;
     }
 
-    /** Which keys are live was told, maybe after a change. @param live keys now */
     public void onKeys(final LiveKeys live) {
         end(null);
         ownDetails().keys = live;
     }
 
-    /** The limits were told, maybe after a change. @param now the limits */
     public void onLimits(final SequencerLimits now) {
         end(null);
         ownDetails().limits = now;
     }
 
-    /** The watch stands. @param events that happened so far */
+    /** Stores the confirmation of a watch, with the number of lease events so far. */
     public void onWatching(final long events) {
         end(null);
         ownDetails().revision = events;
     }
 
-    /**
-     * Rules of who may do what.
-     *
-     * @param changes how often the rules changed
-     * @param some of them: a page, or the one that was changed
-     * @param more whether there are rules behind them
-     */
+    /** Stores the revision of the access rules, and a page of them or the one that was changed. */
     public void onAccess(final long changes, final List<AccessRule> some, final boolean more) {
         end(null);
         ownDetails().revision = changes;
@@ -202,7 +160,7 @@ public final class LeaseAnswer {
         ownDetails().hasMore = more;
     }
 
-    /** The place in the queue is told no more: until the sequencer says it again, it is not known. */
+    /** Forgets the queue position until the sequencer reports it again. */
     void forgetPlace() {
         wasQueued = false;
         place = 0;
@@ -221,125 +179,110 @@ public final class LeaseAnswer {
         return details;
     }
 
-    /** Whether it is the last word. @return true from then on */
     public boolean isFinal() {
         return isFinal;
     }
 
-    /** Whether the sequencer ever said that the caller stands in the queue. @return true from then on */
+    /** {@return whether the sequencer has reported a queue position} */
     public boolean wasQueued() {
         return wasQueued;
     }
 
-    /** Whether the sequencer was heard of without a last word. @return true once for each time */
+    /** Returns true once after each queue position. */
     boolean takeQueueUpdate() {
         final boolean isUpdated = isQueueUpdated;
         isQueueUpdated = false;
         return isUpdated;
     }
 
-    /**
-     * Whether the sequencer said that the command came too early.
-     *
-     * @return true once for each time
-     */
+    /** Returns true once after each {@link #onNotFounded()}. */
     boolean takeEarly() {
         final boolean early = isEarly;
         isEarly = false;
         return early;
     }
 
-    /**
-     * Whether the sequencer runs the lease for a short time only, until it hears of its holder: it was granted out of
-     * the queue.
-     *
-     * @return true if the caller should renew at once
-     */
+    /** {@return whether the lease was granted from the queue, and so runs only briefly until it is renewed} */
     public boolean mustRenew() {
         return verdict == LeaseVerdict.GRANTED && (wasQueued || remainingMs < ttlMs);
     }
 
-    /** The answer so far. @return null if there is none, and for a page, a description, keys, limits, rules, a watch */
+    /** {@return the verdict; null before the first response, and for a successful query or watch} */
     public LeaseVerdict verdict() {
         return verdict;
     }
 
-    /** Place in the queue as last told. @return from 1; 0 if never queued */
+    /** {@return the last reported queue position, from 1} */
     public int place() {
         return place;
     }
 
-    /** Token of the grant, or of the lease's holder where the command was refused. @return 0 if none */
+    /** {@return the grant's token or, in a refusal, the holder's} */
     public long token() {
         return token;
     }
 
-    /** Seal of the grant. @return 0 without a key */
     public long seal() {
         return seal;
     }
 
-    /** The lease's time to live. @return in milliseconds of log time */
     public long ttlMs() {
         return ttlMs;
     }
 
-    /** What is left of the lease. @return in milliseconds of log time */
+    /** {@return the time left on the lease, in milliseconds of log time} */
     public long remainingMs() {
         return remainingMs;
     }
 
-    /** The lease's holder where the command was refused. @return its clientId; 0 if none or unknown */
+    /** {@return the holder's client ID in a refusal} */
     public long holder() {
         return holder;
     }
 
-    /** How the caller's lease ended, where it was lost. @return UNKNOWN where that was not told */
+    /** {@return how the caller's lease ended, if it was lost} */
     public LeaseEnd end() {
         return end;
     }
 
-    /** Rules of who may do what. @return in their order */
     public List<AccessRule> rules() {
         return details.rules;
     }
 
-    /** Lease events so far, when a watch was set up; changes of the rules, where rules are told. @return the count */
+    /** {@return the number of lease events for a watch, or the revision of the access rules} */
     public long revision() {
         return details.revision;
     }
 
-    /** What is added to the leadership term, where a floor was asked for. @return a multiple of 2^16 */
+    /** {@return what the sequencer adds to the leadership term of each token} */
     public long termOffset() {
         return details.termOffset;
     }
 
-    /** Who holds the described resource, or held the revoked lease. @return null in any other answer */
+    /** {@return the described or revoked lease} */
     public LeaseState state() {
         return details.state;
     }
 
-    /** The live keys. @return null in any other answer */
     public LiveKeys keys() {
         return details.keys;
     }
 
-    /** The limits of the lease table. @return null in any other answer */
     public SequencerLimits limits() {
         return details.limits;
     }
 
-    /** The listed leases. @return in the order of their names */
+    /** {@return the listed leases, sorted by name} */
     public List<HeldLease> page() {
         return details.page;
     }
 
-    /** Where the next page of leases begins. @return the name before it; null if the page is the last one */
+    /** {@return the name after which the next page starts, or null on the last page} */
     public String pageLast() {
         return details.pageLast;
     }
 
-    /** Whether there are rules behind the page. @return true if so */
+    /** {@return whether more access rules follow} */
     public boolean hasMore() {
         return details.hasMore;
     }

@@ -112,7 +112,12 @@ public final class LeaseSession {
         return commands;
     }
 
-    /** Returns an element of {@link #commands()}, in linear time. */
+    /**
+     * Returns a command in flight, in linear time.
+     *
+     * @deprecated use {@link #commands()}, or let {@link #send} do the sending
+     */
+    @Deprecated
     public LeaseCommand command(final int index) {
         return commands().get(index);
     }

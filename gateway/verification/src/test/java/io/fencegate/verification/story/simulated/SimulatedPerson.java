@@ -1,6 +1,5 @@
 package io.fencegate.verification.story.simulated;
 
-import io.fencegate.client.sequencer.CommandPublisher;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.lease.AcquireSession;
@@ -36,7 +35,6 @@ final class SimulatedPerson extends Actor {
     private final Actor gateway;
     private final CallTimes times;
     private final RequestIds requestIds;
-    private final CommandPublisher publisher = new CommandPublisher();
     private final LeaseSession session;
     private final SequencerPort sequencer;
     private final Map<String, AcquireSession> acquires = new HashMap<>();
@@ -158,7 +156,7 @@ final class SimulatedPerson extends Actor {
         sequencer.poll(nowNs());
         session.settle(nowNs());
         acquires.values().forEach(this::work);
-        send();
+        session.send(sequencer, nowNs(), nowNs());
         wake(TURN_NS);
     }
 
@@ -174,19 +172,6 @@ final class SimulatedPerson extends Actor {
         }
         if (acquire.isDone()) {
             session.forget(acquire.acquire());
-        }
-    }
-
-    private void send() {
-        for (int i = 0; sequencer.isConnected() && i < session.size(); i++) {
-            final LeaseCommand command = session.command(i);
-            if (session.isSendDue(command, nowNs(), sequencer.epoch())) {
-                final boolean isSent = publisher.send(command, sequencer);
-                session.onTried(command, isSent, nowNs(), nowNs(), sequencer.epoch());
-            }
-        }
-        if (session.takeSilence(nowNs())) {
-            sequencer.drop(nowNs());
         }
     }
 
