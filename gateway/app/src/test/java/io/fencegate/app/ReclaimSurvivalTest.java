@@ -70,7 +70,7 @@ class ReclaimSurvivalTest {
     void theyDoSoAtAReplicatedGateway() throws IOException {
         // The client keeps its addresses, and without gateway.members each start of up picks new ports.
         final String members = MemberAddresses.free(3).stream()
-                .map(member -> member.at(member.ingressPort()))
+                .map(member -> member.endpoint(member.ingressPort()))
                 .collect(Collectors.joining(","));
         outliveReclaimsAndARestart("--gateways=3", "--set=gateway.members=" + members);
     }
