@@ -90,7 +90,7 @@ final class Controls {
                     300,
                     Patch.call(
                             "io.fencegate.storage.recovery.FenceRecovery",
-                            "onResource",
+                            "restore",
                             "FenceState.lastSequence",
                             "{ $_ = 0L; }")),
             Control.of(

@@ -1,7 +1,7 @@
 package io.fencegate.verification.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -80,33 +80,41 @@ class ControlsTest {
 
     /** The default build runs only a sample of the faults, so a change of the code could outdate the others unnoticed. */
     @ParameterizedTest(name = "{0}")
-    @MethodSource("singleGatewayFaults")
+    @MethodSource("allFaults")
     void fitsTheShippedClasses(final Control control) throws ClassNotFoundException {
         final PatchedClasses classes = new PatchedClasses(control.patches());
 
         for (final Patch patch : control.patches()) {
+            // Initializing a class makes the JVM verify its patched bytecode.
             Class.forName(patch.className(), true, classes);
         }
 
         assertEquals(List.of(), classes.unplanted());
     }
 
-    static List<Control> singleGatewayFaults() {
-        return Controls.ALL;
+    static Stream<Control> allFaults() {
+        return Stream.concat(Controls.ALL.stream(), ReplicationControls.ALL.stream());
     }
 
-    @Test
-    void aPatchThatFitsNothingIsRefused() {
-        final Patch unknown = Patch.body("io.fencegate.core.grant.Token", "noSuchMethod", "{ }");
-        final PatchedClasses classes = new PatchedClasses(List.of(unknown));
+    /** It is refused before any simulation runs, so it cannot pass for a detected fault. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("unfitPatches")
+    void aPatchThatFitsNothingIsRefused(final Patch unfit) {
+        final AssertionError refusal = assertThrows(AssertionError.class, () -> new PatchedClasses(List.of(unfit)));
 
-        try {
-            Class.forName("io.fencegate.core.grant.Token", true, classes);
-        } catch (final ClassNotFoundException | IllegalStateException expected) {
-            assertNotNull(expected.getMessage());
-            return;
-        }
-        fail("planted: " + unknown);
+        assertTrue(refusal.getMessage().startsWith("the patch does not fit: "), refusal::getMessage);
+        assertTrue(refusal.getMessage().contains(unfit.toString()), refusal::getMessage);
+    }
+
+    static List<Patch> unfitPatches() {
+        final String table = "io.fencegate.core.fence.OffHeapFenceTable";
+        return List.of(
+                Patch.body(table + "Missing", "close", "{ }"),
+                Patch.body(table, "noSuchMethod", "{ }"),
+                Patch.before(table, "raise", "{ size = 0; }"),
+                Patch.body(table, "close", "{ noSuchField = 0; }"),
+                Patch.call(table, "noSuchMethod", "OffHeapRegion.close", "{ }"),
+                Patch.call(table, "close", "OffHeapRegion.noSuchMethod", "{ }"));
     }
 
     @AfterAll

@@ -12,7 +12,7 @@ import javassist.expr.MethodCall;
  * Immutable.
  *
  * @param className of the shipped class
- * @param method its only one of that name
+ * @param method its only one of that name; calls are replaced in all methods of that name
  * @param place where the source goes
  * @param called the method whose calls are replaced, with the simple name of its class before a dot; empty elsewhere
  * @param source plain Java, without generics, lambdas and boxing
@@ -49,22 +49,22 @@ public record Patch(String className, String method, Place place, String called,
     /** Plants it. @param shipped the class, as it is shipped, or patched elsewhere */
     void plant(final CtClass shipped) throws NotFoundException, CannotCompileException {
         final CtMethod[] methods = shipped.getDeclaredMethods(method);
-        if (methods.length != 1) {
-            throw new IllegalStateException(
+        if (place != Place.CALL && methods.length != 1) {
+            throw new NotFoundException(
                     "not one method of that name: class=" + className + " method=" + method + " n=" + methods.length);
         }
         switch (place) {
             case BODY -> methods[0].setBody(source);
             case BEFORE -> methods[0].insertBefore(source);
             case AFTER -> methods[0].insertAfter(source);
-            case CALL -> replaceCalls(methods[0]);
+            case CALL -> replaceCalls(methods);
             default -> throw new IllegalStateException("place=" + place);
         }
     }
 
-    private void replaceCalls(final CtMethod patched) throws CannotCompileException {
+    private void replaceCalls(final CtMethod[] overloads) throws NotFoundException, CannotCompileException {
         final int[] replaced = new int[1];
-        patched.instrument(new ExprEditor() {
+        final ExprEditor editor = new ExprEditor() {
             @Override
             public void edit(final MethodCall call) throws CannotCompileException {
                 final String ofClass = call.getClassName();
@@ -74,10 +74,12 @@ public record Patch(String className, String method, Place place, String called,
                     replaced[0]++;
                 }
             }
-        });
+        };
+        for (final CtMethod overload : overloads) {
+            overload.instrument(editor);
+        }
         if (replaced[0] == 0) {
-            throw new IllegalStateException(
-                    "never called: class=" + className + " method=" + method + " called=" + called);
+            throw new NotFoundException("never called: class=" + className + " method=" + method + " called=" + called);
         }
     }
 }

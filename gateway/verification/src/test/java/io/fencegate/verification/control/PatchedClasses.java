@@ -2,9 +2,10 @@ package io.fencegate.verification.control;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
 import javassist.CannotCompileException;
 import javassist.ClassPool;
 import javassist.CtClass;
@@ -12,29 +13,32 @@ import javassist.LoaderClassPath;
 import javassist.NotFoundException;
 
 /**
- * A world of its own: loads every class of Fencegate another time, and plants patches into some of them on the way. What
- * is not Fencegate's is shared.
+ * Loads every class of Fencegate a second time, some of them patched. All other classes are shared with the parent.
  *
- * <p>Any thread.
+ * <p>The constructor applies the patches. If a class were patched when it is first needed, a simulation could catch
+ * the failure and report it as a broken state. Thread-safe.
  */
 public final class PatchedClasses extends ClassLoader {
     private static final String OURS = "io.fencegate.";
 
-    private final Set<Patch> planted = ConcurrentHashMap.newKeySet();
     private final List<Patch> patches;
-    private final ClassPool pool = new ClassPool(false);
+    private final Map<String, byte[]> patched = new HashMap<>();
 
-    /** A world with these patches. @param patches of its classes */
+    /** Applies the patches, and throws {@link AssertionError} if one does not fit its class. */
     public PatchedClasses(final List<Patch> patches) {
         super(PatchedClasses.class.getClassLoader());
         this.patches = List.copyOf(patches);
+        final ClassPool pool = new ClassPool(false);
         pool.appendClassPath(new LoaderClassPath(getParent()));
         pool.appendClassPath(new LoaderClassPath(ClassLoader.getPlatformClassLoader()));
+        patches.stream()
+                .collect(Collectors.groupingBy(Patch::className))
+                .forEach((name, ofClass) -> patched.put(name, patch(pool, name, ofClass)));
     }
 
-    /** Patches of classes that nothing has asked for so far. @return what no class was asked for */
+    /** Returns the patches whose classes have not been loaded, and which therefore have had no effect. */
     public List<Patch> unplanted() {
-        return patches.stream().filter(patch -> !planted.contains(patch)).toList();
+        return patches.stream().filter(patch -> findLoadedClass(patch.className()) == null).toList();
     }
 
     @Override
@@ -50,10 +54,7 @@ public final class PatchedClasses extends ClassLoader {
 
     @Override
     protected Class<?> findClass(final String name) throws ClassNotFoundException {
-        final List<Patch> ofClass =
-                patches.stream().filter(patch -> patch.className().equals(name)).toList();
-        final byte[] bytes = ofClass.isEmpty() ? shipped(name) : patched(name, ofClass);
-        planted.addAll(ofClass);
+        final byte[] bytes = patched.containsKey(name) ? patched.get(name) : shipped(name);
         return defineClass(name, bytes, 0, bytes.length, PatchedClasses.class.getProtectionDomain());
     }
 
@@ -68,7 +69,7 @@ public final class PatchedClasses extends ClassLoader {
         }
     }
 
-    private byte[] patched(final String name, final List<Patch> ofClass) {
+    private static byte[] patch(final ClassPool pool, final String name, final List<Patch> ofClass) {
         try {
             final CtClass shipped = pool.get(name);
             for (final Patch patch : ofClass) {
@@ -76,7 +77,7 @@ public final class PatchedClasses extends ClassLoader {
             }
             return shipped.toBytecode();
         } catch (final NotFoundException | CannotCompileException | IOException e) {
-            throw new AssertionError("the patch does not fit: " + ofClass, e);
+            throw new AssertionError("the patch does not fit: " + e.getMessage() + " patches=" + ofClass, e);
         }
     }
 }
