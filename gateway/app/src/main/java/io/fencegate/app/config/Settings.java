@@ -346,7 +346,8 @@ public final class Settings {
             Readers.channel(),
             "Aeron channel on which a client receives the sequencer's responses."
                     + " It must be an address of the client's host that the nodes can reach;"
-                    + " port 0 picks a free port.");
+                    + " port 0 picks a free port. Unless it is set, the client uses the local address that routes to"
+                    + " the sequencer, and this default only if that is the loopback address or there is no route.");
 
     public static final Setting<String> CLIENT_GATEWAY_CHANNEL = new Setting<>(
             "client.gateway.channel",

@@ -295,8 +295,7 @@ public abstract class ClientCommand implements Callable<Integer> {
                 .withIdleStrategy(configuration.get(Settings.CLIENT_IDLE).strategies());
         if (hasSequencer()) {
             config = config.withSequencer(
-                    configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS),
-                    configuration.get(Settings.CLIENT_SEQUENCER_EGRESS));
+                    configuration.get(Settings.CLIENT_SEQUENCER_ENDPOINTS), Hosts.replyChannel(configuration));
         }
         final String channel = configuration.get(Settings.CLIENT_GATEWAY_CHANNEL);
         return target == Target.SEQUENCER || channel.isEmpty() ? config : config.withGateway(channel);
