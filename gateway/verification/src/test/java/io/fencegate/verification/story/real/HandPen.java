@@ -176,7 +176,9 @@ final class HandPen implements GatewayPen {
 
     private WireReply hear() {
         reply = null;
-        Await.until("a request is answered", () -> answers.poll(assembler, 1) >= 0 && reply != null);
+        Await.until(
+                () -> answers.poll(assembler, 1) >= 0 && reply != null,
+                () -> "a request is answered: isSessionOpen=" + answers.isConnected());
         return reply;
     }
 

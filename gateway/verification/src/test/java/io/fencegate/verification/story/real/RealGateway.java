@@ -4,8 +4,10 @@ import io.fencegate.core.grant.SealKey;
 import io.fencegate.journal.JournalReader;
 import io.fencegate.storage.FenceLimits;
 import io.fencegate.storage.Gateway;
+import io.fencegate.storage.GatewayConfig;
 import io.fencegate.storage.Threading;
 import io.fencegate.storage.admission.Endpoints;
+import io.fencegate.storage.session.SessionLimits;
 import io.fencegate.verification.parts.SmallParts;
 import io.fencegate.verification.story.JournalText;
 import io.fencegate.verification.story.Journaled;
@@ -14,12 +16,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /** A gateway that runs in this process, and can be stopped and started on its journal. One thread. */
 final class RealGateway implements AutoCloseable {
     private static final int POLL_LIMIT = 100;
     private static final int NAME_BYTES = 1 << 10;
+
+    /**
+     * An actor sends no heartbeats while the others take their steps, and a {@link HandPen} does not reconnect. With
+     * the default timeout, a slow step such as filling the disk would end its session.
+     */
+    private static final long SESSION_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
+
+    private static final SessionLimits SESSIONS = new SessionLimits(
+            SessionLimits.DEFAULT.sessionsMax(),
+            SessionLimits.DEFAULT.answersPendingMax(),
+            SESSION_TIMEOUT_NS,
+            SessionLimits.DEFAULT.answerTimeoutNs(),
+            SessionLimits.DEFAULT.refusalsPerSecond());
 
     private final String aeronDirectoryName;
     private final Endpoints endpoints;
@@ -54,10 +70,19 @@ final class RealGateway implements AutoCloseable {
         // To leave more alone than there is comes to the same as a disk that others have filled.
         final long freeFloorBytes =
                 hasSpace ? 1 << 20 : 2 * directory.getParent().toFile().getUsableSpace();
-        gateway = Gateway.launch(
-                SmallParts.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes, threading)
-                        .withFences(new FenceLimits(Story.RESOURCES_MAX, NAME_BYTES, Story.PAYLOAD_LENGTH_MAX)),
-                (agent, cause) -> failures.add(cause));
+        final GatewayConfig small =
+                SmallParts.gateway(aeronDirectoryName, endpoints, directory, keys, freeFloorBytes, threading);
+        final GatewayConfig config = new GatewayConfig(
+                aeronDirectoryName,
+                endpoints,
+                small.journal(),
+                small.durability(),
+                new FenceLimits(Story.RESOURCES_MAX, NAME_BYTES, Story.PAYLOAD_LENGTH_MAX),
+                SESSIONS,
+                threading,
+                keys,
+                small.credentials());
+        gateway = Gateway.launch(config, (agent, cause) -> failures.add(cause));
     }
 
     void stop() {
