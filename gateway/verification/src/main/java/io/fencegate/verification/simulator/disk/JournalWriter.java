@@ -314,6 +314,16 @@ public final class JournalWriter implements Recorder, SyncProgress {
         public void put(final long fenceLog, final Checkpoint checkpoint, final FenceLedger ledger) {
             step();
             disk.checkpoint = DiskCheckpoint.of(checkpoint, ledger);
+            disk.entries.subList(0, disk.firstEntry()).forEach(entry -> checkCovered(entry, ledger));
+        }
+
+        /** Recovery skips the entry from now on. Clients would notice only after a rare sequence of further faults. */
+        private static void checkCovered(final DiskEntry entry, final FenceLedger ledger) {
+            final FenceState fence = entry.handle < ledger.size() ? ledger.read(entry.handle, new FenceState()) : null;
+            if (fence == null || entry.token > Math.max(fence.token(), fence.reclaimedToken())) {
+                throw new IllegalStateException("a checkpoint skips a fence log entry that it does not cover: handle="
+                        + entry.handle + " token=" + entry.token);
+            }
         }
 
         @Override
