@@ -29,6 +29,7 @@ import io.fencegate.verification.simulator.world.FaultTally;
 import io.fencegate.verification.simulator.world.KeyFile;
 import io.fencegate.verification.simulator.world.Network;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,10 @@ public final class Simulation {
     private static final long KEYS_LOOKED_FOR_NS = 1_000_000_000L;
     private static final long PROBE_WAIT_MS = 12_000;
     private static final long BURST_INTERVAL_NS = 15_000_000L;
+    /** Scales the amount of a take-over to an absence of up to 2 s. */
+    private static final long TAKE_OVER_UNIT_NS = 2_000;
+
+    private static final int TAKE_OVER_WRITES = 2;
     private static final long SETTLE_STEP_NS = 1_030_000_000L;
     private static final int SETTLE_STEPS_MAX = 60;
 
@@ -208,6 +213,7 @@ public final class Simulation {
             case READ -> client.read(resource);
             case REVOKE -> revoke(client, resource);
             case SHARE_TICKET -> shareTicket(stimulus, client, resource);
+            case TAKE_OVER -> takeOver(resource, amount % 2 == 0, amount * TAKE_OVER_UNIT_NS);
             case REPLAY -> stranger.replay(gateway.overheard());
             case FORGE -> forge(resource, amount % 2 == 0);
             case CRASH_CLIENT -> crash(stimulus.who() % clients.size());
@@ -289,6 +295,27 @@ public final class Simulation {
         if (grant != null && other != from) {
             other.useTicket(grant);
         }
+    }
+
+    /** By the time that the holder is back, its successor has used the sequences of its pending writes. */
+    private void takeOver(final String resource, final boolean isCutOff, final long durationNs) {
+        final SimulatedClient holder = clients.stream()
+                .filter(client -> client.grant(resource) != null)
+                .max(Comparator.comparingLong(client -> client.grant(resource).token()))
+                .orElse(null);
+        if (holder == null) {
+            return;
+        }
+        if (isCutOff) {
+            cutOff(holder, durationNs);
+        } else {
+            pause(holder, durationNs);
+        }
+        holder.write(resource, TAKE_OVER_WRITES);
+        final SimulatedClient successor = newClient();
+        clients.add(successor);
+        successor.useTicket(holder.grant(resource));
+        successor.write(resource, TAKE_OVER_WRITES);
     }
 
     private void forge(final String resource, final boolean isAtOnce) {

@@ -24,6 +24,8 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
     private static final int LIMITS_PERCENT = 30;
     private static final int LIMITS_MAX = 12;
     private static final int LOSSES_PERCENT = 10;
+    private static final int TAKE_OVERS_PERCENT = 15;
+    private static final int TAKE_OVERS_MAX = 4;
 
     /**
      * Draws a plan.
@@ -60,6 +62,13 @@ public record Plan(long seed, WorldSettings settings, List<Stimulus> stimuli) {
         }
         addAlone(StimulusKind.RAISE_FLOOR, FLOORS_PERCENT, FLOORS_MAX, new Chance(seed).of("floor"), endNs, stimuli);
         addAlone(StimulusKind.CHANGE_LIMIT, LIMITS_PERCENT, LIMITS_MAX, new Chance(seed).of("limit"), endNs, stimuli);
+        addAlone(
+                StimulusKind.TAKE_OVER,
+                TAKE_OVERS_PERCENT,
+                TAKE_OVERS_MAX,
+                new Chance(seed).of("take over"),
+                endNs,
+                stimuli);
         addLosses(new Chance(seed).of("directory"), endNs, stimuli);
         stimuli.sort(Comparator.comparingLong(Stimulus::atNs));
         return new Plan(seed, settings, List.copyOf(stimuli));

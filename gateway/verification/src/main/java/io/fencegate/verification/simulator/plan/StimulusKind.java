@@ -64,6 +64,8 @@ public enum StimulusKind {
     BACK_UP(false, 0),
     /** The gateway's directory is lost, or the last copy of it takes its place. Drawn by itself. */
     LOSE_DIRECTORY(true, 0),
+    /** A new process writes under the ticket of a paused or cut-off holder with pending writes. Drawn by itself. */
+    TAKE_OVER(false, 0),
 
     // Only ReplicatedPlans draws the following kinds.
 
