@@ -96,7 +96,7 @@ final class Controls {
             Control.of(
                     "a checkpoint lets fences go that it does not tell",
                     "STATE",
-                    3345,
+                    1,
                     300,
                     Patch.call(
                             "io.fencegate.journal.recovery.CheckpointOrder",
@@ -168,7 +168,9 @@ final class Controls {
                             "RequestProcessor.decideWrite",
                             "{ $_ = $proceed($$); if ($_ == " + VERDICT + ".DUPLICATE) $_ = " + VERDICT
                                     + ".ACCEPTED; }"),
-                    Patch.before(FENCES, "accepted", "{ if ($3 <= this.sequenceLast($1)) return; }")),
+                    Patch.before(FENCES, "accepted", "{ if ($3 <= this.sequenceLast($1)) return; }"),
+                    // The gateway would stop itself at its next checkpoint.
+                    Patch.after(LEDGER, "applyAccepted", "{ if ($_ != null && $_.startsWith(\"S4\")) $_ = null; }")),
             Control.of(
                     "two waiters are served when one lease ends",
                     "EXCLUSION",

@@ -38,7 +38,9 @@ public final class PatchedClasses extends ClassLoader {
 
     /** Returns the patches whose classes have not been loaded, and which therefore have had no effect. */
     public List<Patch> unplanted() {
-        return patches.stream().filter(patch -> findLoadedClass(patch.className()) == null).toList();
+        return patches.stream()
+                .filter(patch -> findLoadedClass(patch.className()) == null)
+                .toList();
     }
 
     @Override
