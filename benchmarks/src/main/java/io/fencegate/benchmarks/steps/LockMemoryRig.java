@@ -17,6 +17,9 @@ public final class LockMemoryRig implements Rig {
     private static final String CYCLE = "allocation per lock, write and unlock, on all threads";
     private static final String IDLE = "heap per idle held lock";
 
+    /** By default a full collection leaves some garbage in place, which would count as heap in use. */
+    private static final List<String> FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:MarkSweepDeadRatio=0");
+
     private final List<String> launcher;
 
     /** {@code home} is the checkout, which has the launcher. */
@@ -53,7 +56,7 @@ public final class LockMemoryRig implements Rig {
                 FencegateServer server = new FencegateServer(launcher, "laptop", scratch.directory(), false)) {
             final List<String> arguments = List.of(
                     server.endpointsFile().getParent().toString(), Integer.toString(cycles), Integer.toString(locks));
-            line = OwnProcess.lineOf(List.of("-Xmx512m", "-XX:+UseSerialGC"), LockMemory.class, arguments, run);
+            line = OwnProcess.lineOf(FLAGS, LockMemory.class, arguments, run);
         }
         if (line == null) {
             return List.of(
