@@ -217,9 +217,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     private void close(final int handle, final long token) {
-        if (isCloseKnown && isActive()) {
+        if (isCloseKnown && isActive() && !(flushCloses() && onOffered(publisher.close(handle, token)))) {
             closes.add(new Close(handle, token));
-            flushCloses();
         }
     }
 

@@ -86,7 +86,13 @@ public final class ResourceName {
         if (!isValid(name)) {
             throw new IllegalArgumentException(RULE);
         }
-        return buffer.putStringWithoutLengthUtf8(offset, name);
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) > Byte.MAX_VALUE) {
+                return buffer.putStringWithoutLengthUtf8(offset, name);
+            }
+        }
+        // Unlike the UTF-8 form, this one does not allocate.
+        return buffer.putStringWithoutLengthAscii(offset, name);
     }
 
     /**

@@ -47,9 +47,21 @@ public final class ClientLog {
 
     /** Warns once about a name that is not in NFC, as {@link #warn} does. */
     public void checkNormalized(final String name) {
-        NameText.normalizationWarning(name)
-                .filter(warning -> isFirstReport(name))
-                .ifPresent(warning -> warn(Topic.NAME, warning));
+        if (!isAscii(name)) {
+            NameText.normalizationWarning(name)
+                    .filter(warning -> isFirstReport(name))
+                    .ifPresent(warning -> warn(Topic.NAME, warning));
+        }
+    }
+
+    /** ASCII is always in NFC, and the JDK's check allocates. */
+    private static boolean isAscii(final String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) > Byte.MAX_VALUE) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private synchronized boolean isFirstReport(final String name) {

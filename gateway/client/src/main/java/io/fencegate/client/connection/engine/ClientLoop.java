@@ -15,12 +15,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Shares one polling client between threads. Thread-safe.
@@ -63,6 +65,7 @@ public final class ClientLoop {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Thread thread = Callbacks.daemon("fencegate-connection", this::run);
+    private final UnsafeBuffer payloadView = new UnsafeBuffer();
     private final ClientSource source;
     private final long timeoutNs;
     private WindowPool windows;
@@ -140,6 +143,11 @@ public final class ClientLoop {
         return windows;
     }
 
+    /** Returns a buffer with which the holder of the mutex may wrap a payload. */
+    UnsafeBuffer payloadView() {
+        return payloadView;
+    }
+
     /** Whether the client is closed, and its replacement is not connected yet. */
     boolean isReconnecting() {
         return isReconnecting;
@@ -181,11 +189,15 @@ public final class ClientLoop {
         return locked(action, Supplier::get);
     }
 
-    /** Passing the argument lets the action capture nothing, so that the call does not allocate. */
     <A, T> T locked(final A argument, final Function<A, T> action) {
+        return locked(action, argument, Function::apply);
+    }
+
+    /** Passing the arguments lets the action capture nothing, so that the call does not allocate. */
+    <A, B, T> T locked(final A first, final B second, final BiFunction<A, B, T> action) {
         mutex.lock();
         try {
-            return action.apply(argument);
+            return action.apply(first, second);
         } catch (final Error error) {
             throw noteError(error);
         } finally {

@@ -2,8 +2,6 @@ package io.fencegate.client.connection.engine;
 
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The open holds of one tenure, and the threads that may use them. Guarded by the loop's mutex, except where noted.
@@ -23,6 +21,9 @@ public final class Holds {
         private volatile Access access = Access.ANY_THREAD;
         private boolean isOpen;
 
+        /** The open hold that was acquired before this one, or null. */
+        private Hold enclosing;
+
         private Hold(final boolean isOpen) {
             this.isOpen = isOpen;
         }
@@ -30,9 +31,10 @@ public final class Holds {
 
     private static final Hold CLOSED = new Hold(false);
 
-    private final List<Hold> open = new ArrayList<>(1);
+    
     private final Thread owner;
     private final Thread acquirer;
+    private Hold latest;
     private volatile int count;
     private volatile Hold handedOver;
     private Reference<Object> handles;
@@ -56,13 +58,15 @@ public final class Holds {
     }
 
     void add() {
-        open.add(new Hold(true));
-        count = open.size();
+        final Hold hold = new Hold(true);
+        hold.enclosing = latest;
+        latest = hold;
+        count++;
     }
 
     /** Returns a closed hold if none is open. */
     Hold latest() {
-        return open.isEmpty() ? CLOSED : open.get(open.size() - 1);
+        return latest == null ? CLOSED : latest;
     }
 
     /** Returns an object that each open handle references, so that the garbage collector shows when none is left. */
@@ -115,27 +119,39 @@ public final class Holds {
      * other holds were open.
      */
     boolean remove(final Hold hold) {
-        final int index = hold.isOpen ? open.lastIndexOf(hold) : open.size() - 1;
-        final Hold removed = open.get(index);
-        final boolean isShared = !isOwner() && open.size() > 1;
+        final Hold removed = hold.isOpen ? hold : latest;
+        final boolean isShared = !isOwner() && count > 1;
         if (isShared && tryUse(removed)) {
             // Its work may have overlapped that of the other holds. Only the owner's enclosing ones can be nested use.
-            for (int i = 0; i < open.size(); i++) {
-                final Hold other = open.get(i);
-                other.access = i < index && other.access != Access.NONE ? Access.OWNER_ONLY : Access.NONE;
+            boolean encloses = false;
+            for (Hold other = latest; other != null; other = other.enclosing) {
+                other.access = encloses && other.access != Access.NONE ? Access.OWNER_ONLY : Access.NONE;
+                encloses |= other == removed;
             }
         }
-        open.remove(index);
-        removed.isOpen = false;
-        count = open.size();
+        unlink(removed);
         if (handedOver == removed) {
             handedOver = null;
         }
         return isShared;
     }
 
+    private void unlink(final Hold hold) {
+        if (hold == latest) {
+            latest = hold.enclosing;
+        } else {
+            Hold inner = latest;
+            while (inner.enclosing != hold) {
+                inner = inner.enclosing;
+            }
+            inner.enclosing = hold.enclosing;
+        }
+        hold.isOpen = false;
+        count--;
+    }
+
     void clear() {
-        open.clear();
+        latest = null;
         count = 0;
     }
 

@@ -104,7 +104,7 @@ public final class LockTable implements Task {
         final Runnable delivery = () -> deliver(waiter, future, value);
         try {
             loop.update(() -> {
-                enqueue(waiter);
+                addToSlot(waiter);
                 final Runnable cancelTimers = limitWait(waiter, waitNs);
                 waiter.whenComplete((tenure, failure) -> {
                     cancelTimers.run();
@@ -166,8 +166,8 @@ public final class LockTable implements Task {
 
     /** Returns the calling thread's tenure, even if it is lost, or null. */
     public Tenure ofCurrentThread(final String name) {
-        return loop.locked(() -> {
-            final LockSlot slot = slots.get(name);
+        return loop.locked(slots, name, (all, key) -> {
+            final LockSlot slot = all.get(key);
             return slot == null ? null : slot.ownedBy(Thread.currentThread());
         });
     }
@@ -185,7 +185,8 @@ public final class LockTable implements Task {
     private Waiter enqueue(final LockRequest request, final boolean mayWait) {
         final Waiter waiter = new Waiter(request, mayWait, Thread.currentThread());
         try {
-            loop.update(() -> enqueue(waiter));
+            loop.locked(this, waiter, LockTable::addToSlot);
+            loop.wake();
         } catch (final OutOfMemoryError full) {
             abandon(waiter);
             throw full;
@@ -193,7 +194,7 @@ public final class LockTable implements Task {
         return waiter;
     }
 
-    private void enqueue(final Waiter waiter) {
+    private LockSlot addToSlot(final Waiter waiter) {
         loop.checkOpen();
         final String name = waiter.request.name();
         LockSlot slot = slots.get(name);
@@ -208,6 +209,7 @@ public final class LockTable implements Task {
             slots.put(name, slot);
         }
         slot.add(waiter);
+        return slot;
     }
 
     @Override

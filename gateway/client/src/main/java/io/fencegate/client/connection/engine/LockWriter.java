@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -178,13 +179,17 @@ public final class LockWriter {
     }
 
     private long send(final byte[] payload, final boolean isDeletion) {
+        final UnsafeBuffer view = loop.payloadView();
         final boolean isOutermost = gateway.thread().enter();
         try {
             final SessionPort port = gateway.portForOffer(session);
-            return isDeletion
-                    ? session.offerDeletion(port)
-                    : session.offer(port, new UnsafeBuffer(payload), 0, payload.length);
+            if (isDeletion) {
+                return session.offerDeletion(port);
+            }
+            view.wrap(payload);
+            return session.offer(port, view, 0, payload.length);
         } finally {
+            view.wrap(ArrayUtil.EMPTY_BYTE_ARRAY);
             gateway.thread().exit(isOutermost);
         }
     }

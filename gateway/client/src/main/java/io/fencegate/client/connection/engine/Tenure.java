@@ -191,7 +191,7 @@ public abstract class Tenure {
 
     /** Gives up one hold. The last one waits for pending writes and the release, unless the lock was lost. */
     public void release(final Holds.Hold hold) {
-        final boolean mustWait = loop.locked(() -> drop(hold));
+        final boolean mustWait = loop.locked(this, hold, Tenure::drop);
         loop.wake();
         if (mustWait) {
             if (writes != null) {
