@@ -73,7 +73,7 @@ public final class LockWriter {
         }
     }
 
-    /** Starts to open the grant's resource. {@code onChange} runs when it is open or the writer stops. */
+    /** Starts to open the grant's resource. {@code onChange} runs when it opens, stops or has an outcome. */
     LockWriter(final ClientLoop loop, final Tenure tenure, final Grant grant, final Runnable onChange) {
         this.loop = loop;
         this.tenure = tenure;
@@ -239,12 +239,10 @@ public final class LockWriter {
         }
         final int pendingBefore = session.window().size() - timedOut;
         reportOutcomes();
-        while (hasPending() && nowNs - oldestPending().offeredNs > loop.timeoutNs()) {
+        while (hasPending() && tenure.slot.hasPassed(oldestPending().offeredNs + loop.timeoutNs(), nowNs)) {
             timeOutOldest();
         }
-        if (session.window().size() > 0) {
-            tenure.wake();
-        }
+        
         // Only here, so that a thread that writes in a loop keeps its window from one write to the next.
         session.recycleWindow();
         return session.window().size() - timedOut != pendingBefore;

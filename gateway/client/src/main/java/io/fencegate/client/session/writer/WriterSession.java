@@ -56,6 +56,7 @@ public final class WriterSession {
     WriterSessions group;
     WriterSession nextWithToken;
     boolean isInBusyQueue;
+    boolean isInRoomQueue;
     boolean isInOpenQueue;
 
     /**
@@ -99,7 +100,7 @@ public final class WriterSession {
         this.jitter = jitter;
     }
 
-    /** Sets a callback for when the writer has opened or stopped. It must not call the writer. */
+    /** Sets a callback for when the writer has opened, has stopped or has an outcome. It must not call the writer. */
     public void observe(final Runnable callback) {
         observer = callback;
     }
@@ -443,6 +444,7 @@ public final class WriterSession {
         window.settle(WriteOutcome.ACCEPTED, acceptance, generation, position, 0);
         resetBackoff();
         hasSettled = true;
+        notifyObserver();
         return true;
     }
 
@@ -499,6 +501,7 @@ public final class WriterSession {
                 sequenceNext = window.unsettledSequence();
                 window.refuseAll(refusal, sequenceExpected);
                 hasSettled = true;
+                notifyObserver();
                 if (refusal == Verdict.PAYLOAD_MISMATCH) {
                     askAgain();
                 }
@@ -545,6 +548,17 @@ public final class WriterSession {
         final boolean mayWait = life.state() == WriterState.RESUMING
                 || life.state() == WriterState.OPENING && port.number() != SessionPort.NONE;
         return mayWait && openId == 0 && window.unsettled() == 0 && responsesToSkip == 0 && !isReopening;
+    }
+
+    /** Whether the writer has writes, expects no response, and could send if the session had room. */
+    boolean onlyNeedsRoom(final SessionPort port) {
+        final boolean expectsResponse =
+                openId != 0 || responsesToSkip > 0 || window.inFlight() > 0 && sessionNumber != SessionPort.NONE;
+        return life.isActive()
+                && window.unsettled() > 0
+                && !expectsResponse
+                && port.number() != SessionPort.NONE
+                && !isBackingOff();
     }
 
     /** {@return whether the writer has stopped or is closed, and expects no more responses} */

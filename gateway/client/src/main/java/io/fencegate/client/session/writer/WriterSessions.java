@@ -9,7 +9,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Drives the writers of one gateway session. A duty cycle visits only the writers that have something to do, so idle
- * ones cost nothing until the session changes. They then reopen in turn, after the writers that have writes.
+ * ones cost nothing until the session changes. They then reopen in turn, after the writers that have writes. Writers
+ * that find the session full wait in a queue, of which only the head is visited.
  *
  * <p>Only one writer at a time may use a grant, and it inherits the {@link LostOpens} of the earlier ones.
  *
@@ -22,6 +23,7 @@ public final class WriterSessions {
     private final Long2ObjectHashMap<WriterSession> byToken = new Long2ObjectHashMap<>();
 
     private final Queue<WriterSession> busy = new ArrayDeque<>();
+    private final Queue<WriterSession> awaitingRoom = new ArrayDeque<>();
     private final Queue<WriterSession> awaitingOpen = new ArrayDeque<>();
 
     /** Closed writers that stay in {@link #byToken} for the sake of their lost opens. */
@@ -85,9 +87,9 @@ public final class WriterSessions {
         return activeCount > 0;
     }
 
-    /** {@return whether writers wait for their turn to open} */
+    /** {@return whether writers wait for their turn to send} */
     public boolean hasBacklog() {
-        return !awaitingOpen.isEmpty();
+        return !awaitingRoom.isEmpty() || !awaitingOpen.isEmpty();
     }
 
     /** Runs one duty cycle, and returns the work count. */
@@ -96,7 +98,7 @@ public final class WriterSessions {
             sessionNumber = port.number();
             all().forEach(this::wake);
         }
-        int workCount = 0;
+        int workCount = sendWaiting(nowNs, port);
         for (int count = busy.size(); count > 0; count--) {
             final WriterSession writer = busy.remove();
             writer.isInBusyQueue = false;
@@ -105,6 +107,21 @@ public final class WriterSessions {
         }
         expireLingering(nowNs);
         return port.number() == SessionPort.NONE && port.refusal() == null ? workCount : workCount + open(nowNs, port);
+    }
+
+    /** Runs before the busy writers, which would otherwise take all the room that responses have made. */
+    private int sendWaiting(final long nowNs, final SessionPort port) {
+        int workCount = 0;
+        while (!awaitingRoom.isEmpty()) {
+            final WriterSession writer = awaitingRoom.element();
+            workCount += writer.work(nowNs, port);
+            if (writer.onlyNeedsRoom(port)) {
+                break;
+            }
+            awaitingRoom.remove().isInRoomQueue = false;
+            requeue(writer, port);
+        }
+        return workCount;
     }
 
     private int open(final long nowNs, final SessionPort port) {
@@ -126,6 +143,11 @@ public final class WriterSessions {
             if (!writer.isInOpenQueue) {
                 writer.isInOpenQueue = true;
                 awaitingOpen.add(writer);
+            }
+        } else if (writer.onlyNeedsRoom(port)) {
+            if (!writer.isInRoomQueue) {
+                writer.isInRoomQueue = true;
+                awaitingRoom.add(writer);
             }
         } else if (!writer.isIdle()) {
             wake(writer);

@@ -54,6 +54,24 @@ class WriterSessionsTest {
     }
 
     @Test
+    void writersThatFindTheSessionFullAreNotVisitedAndSendInTurn() {
+        final List<WriterSession> all = IntStream.rangeClosed(1, 3).mapToObj(this::open).toList();
+        port.takeSent();
+        port.isFull = true;
+        offer(all.get(2), "first");
+        offer(all.get(0), "second");
+        offer(all.get(1), "third");
+        writers.work(1, port);
+        assertFalse(all.stream().anyMatch(writer -> writer.isInBusyQueue));
+        assertTrue(writers.hasBacklog());
+
+        port.isFull = false;
+        writers.work(1, port);
+        assertEquals(List.of("1=first", "1=second", "1=third"), port.takeSent());
+        assertFalse(writers.hasBacklog());
+    }
+
+    @Test
     void aBorrowedWindowGrowsWithItsContentsAndGoesToTheNextWriter() {
         final WriterSession writer = open(1);
         final WriterSession next = open(2);
