@@ -34,13 +34,16 @@ public final class FencegateJvm {
 
     private FencegateJvm() {}
 
-    /** Returns a modifiable command line, to which the caller adds the arguments. */
-    public static synchronized List<String> command() {
+    /** Returns a modifiable command line, with more JVM flags. The caller adds the arguments. */
+    public static synchronized List<String> command(final String... flags) {
         if (!hasArchive) {
             updateArchive();
             hasArchive = true;
         }
-        return Jvm.command(CLASS_PATH, Fencegate.class, FLAGS);
+        return Jvm.command(
+                CLASS_PATH,
+                Fencegate.class,
+                Stream.concat(FLAGS.stream(), Stream.of(flags)).toList());
     }
 
     /** The file lock keeps out the other test JVMs. */

@@ -58,7 +58,8 @@ final class PageInterpreter implements AutoCloseable {
     String run(final String line) throws IOException, InterruptedException {
         final Matcher assigned = ASSIGNED.matcher(line);
         if (assigned.matches()) {
-            variables.put(assigned.group(1), run(assigned.group(2)).strip());
+            // A slow command's progress messages go to standard error, which a shell does not capture.
+            variables.put(assigned.group(1), String.join("\n", Prints.lasting(run(assigned.group(2)))));
             return "";
         }
         if (line.equals("echo $?")) {
