@@ -1,7 +1,6 @@
 package io.fencegate.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -137,10 +136,8 @@ class ReclaimSurvivalTest {
         client.open(grant("a")).write(VALUE);
 
         current.await("value");
-        final Throwable end =
-                assertThrows(AssertionError.class, () -> lagging.poll(3)).getCause();
-        assertEquals(
-                Verdict.TRIMMED, assertInstanceOf(RefusedException.class, end).verdict());
+        final RefusedException end = assertThrows(RefusedException.class, () -> lagging.poll(3));
+        assertEquals(Verdict.TRIMMED, end.verdict());
     }
 
     @Test
