@@ -40,8 +40,8 @@ public final class LockMemory {
     private static String urlOf(final Path stateDirectory) {
         final LocalEndpoints endpoints = LocalEndpoints.read(stateDirectory);
         final String aeronDirectory = URLEncoder.encode(endpoints.aeronDirectory(), StandardCharsets.UTF_8);
-        return "fencegate://" + endpoints.sequencer().replaceFirst("^0=", "") + "?ttl=1h&timeout=60s&gateway=ipc&aeron-dir="
-                + aeronDirectory.replace("+", "%20");
+        return "fencegate://" + endpoints.sequencer().replaceFirst("^0=", "")
+                + "?ttl=1h&timeout=60s&gateway=ipc&aeron-dir=" + aeronDirectory.replace("+", "%20");
     }
 
     private static double allocatedPerCycle(final FencegateConnection gate, final int cycles)

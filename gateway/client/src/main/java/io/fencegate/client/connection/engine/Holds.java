@@ -31,7 +31,6 @@ public final class Holds {
 
     private static final Hold CLOSED = new Hold(false);
 
-    
     private final Thread owner;
     private final Thread acquirer;
     private Hold latest;

@@ -242,7 +242,7 @@ public final class LockWriter {
         while (hasPending() && tenure.slot.hasPassed(oldestPending().offeredNs + loop.timeoutNs(), nowNs)) {
             timeOutOldest();
         }
-        
+
         // Only here, so that a thread that writes in a loop keeps its window from one write to the next.
         session.recycleWindow();
         return session.window().size() - timedOut != pendingBefore;

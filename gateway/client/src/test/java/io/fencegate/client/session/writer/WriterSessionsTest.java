@@ -55,7 +55,8 @@ class WriterSessionsTest {
 
     @Test
     void writersThatFindTheSessionFullAreNotVisitedAndSendInTurn() {
-        final List<WriterSession> all = IntStream.rangeClosed(1, 3).mapToObj(this::open).toList();
+        final List<WriterSession> all =
+                IntStream.rangeClosed(1, 3).mapToObj(this::open).toList();
         port.takeSent();
         port.isFull = true;
         offer(all.get(2), "first");
