@@ -46,6 +46,7 @@ public final class ClientLoop {
     /** Half of the 256 responses that the sequencer keeps for a client, so that it still recognizes a repeat. */
     private static final int COMMAND_WINDOW = 128;
 
+    private static final int BACKLOG_POLLS_MAX = 32;
     private static final int SLEEP_DIVISOR = 8;
     private static final long CYCLE_DUE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long DRIVE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -344,7 +345,7 @@ public final class ClientLoop {
         if (isDamaged) {
             return false;
         }
-        final int workCount = client.poll();
+        final int workCount = pollClient();
         cycledNs = System.nanoTime();
         boolean hasProgress = false;
         boolean isResting = true;
@@ -363,6 +364,17 @@ public final class ClientLoop {
             activeNs = cycledNs;
         }
         return hasProgress || workCount > 0;
+    }
+
+    /** One poll takes only ten responses, and on a busy host the yield after a duty cycle costs a whole time slice. */
+    private int pollClient() {
+        int last = client.poll();
+        int workCount = last;
+        for (int polls = 1; polls < BACKLOG_POLLS_MAX && last > 0 && client.hasBacklog(); polls++) {
+            last = client.poll();
+            workCount += last;
+        }
+        return workCount;
     }
 
     /** Sleeps in proportion to the time since the last activity. */
