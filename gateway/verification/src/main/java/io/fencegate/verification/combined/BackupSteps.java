@@ -78,7 +78,7 @@ final class BackupSteps {
     }
 
     private void finishBeside(final BackupPause pause, final Invocation command) {
-        product.awaitAtMost(PAUSE_MS, command::hasEnded);
+        product.supervisor().awaitAtMost(PAUSE_MS, command::hasEnded);
         pause.resume();
         product.finish(command).requireSuccess();
     }

@@ -3,17 +3,14 @@ package io.fencegate.verification.combined;
 import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Drivers;
-import io.fencegate.app.process.LocalDeployment;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.system.Product;
-import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.harness.Shell;
 import io.fencegate.verification.network.host.Deployment;
 import io.fencegate.verification.network.host.Installation;
@@ -21,16 +18,12 @@ import io.fencegate.verification.network.host.Network;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code chaos combined}: the packaged product's features used together, against a model of its contents. */
 @Command(
@@ -48,7 +41,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
         })
-public final class CombinedCommand implements Callable<Integer> {
+public final class CombinedCommand extends IsolatedCommand {
     private static final int STEPS_PER_ROUND = 30;
 
     /** Most servers live for seconds, so the optimising compiler costs more than it gives. */
@@ -56,17 +49,6 @@ public final class CombinedCommand implements Callable<Integer> {
 
     /** Outages are intended here. The field keeps the logger, and so its level, from being collected. */
     private static final Logger CLIENT_LOG = Logger.getLogger("io.fencegate.client");
-
-    private final Terminal terminal;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private SeedOption seed;
 
     @Option(
             names = "--minutes",
@@ -84,19 +66,13 @@ public final class CombinedCommand implements Callable<Integer> {
             description = "Save the logs, disks and backups of a failed round in this new directory.")
     private Path keep;
 
-    @Option(names = "--inside", hidden = true, description = "Set once the command runs in its namespaces.")
-    private boolean inside;
-
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
     /**
      * Creates the command.
      *
      * @param terminal receives its output
      */
     public CombinedCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
@@ -104,21 +80,10 @@ public final class CombinedCommand implements Callable<Integer> {
         if (minutes != null && minutes < 1) {
             throw new CommandException(ExitCode.USAGE, "the time must be at least 1: --minutes " + minutes);
         }
-        if (inside) {
-            return runInside();
-        }
-        final String obstacle = Network.obstacle();
-        if (obstacle != null) {
-            throw new CommandException(ExitCode.NOT_REACHABLE, "SKIPPED: " + obstacle);
-        }
-        if (keep != null) {
-            LocalDeployment.open(keep, "").close();
-        }
-        return MountNamespace.runIsolated(terminal, spec);
+        return isolate(Network::obstacle, keep, this::run);
     }
 
-    private int runInside() {
-        MountNamespace.enterIsolated();
+    private ExitCode run(final long first) {
         CLIENT_LOG.setLevel(Level.SEVERE);
         Deployment.mountRoot();
         Shell.run("ip", "link", "set", "lo", "up");
@@ -126,7 +91,7 @@ public final class CombinedCommand implements Callable<Integer> {
         final Installation installation =
                 new Installation(home, checkout == null ? Installation.checkout() : checkout, JVM_FLAGS);
         final long fromNs = System.nanoTime();
-        final long first = seed.draw();
+
         final Totals totals = new Totals();
         int rounds = 0;
         try (MediaDriver driver = Drivers.launchEmbedded(Configuration.of(Settings.own(), List.of()))) {
@@ -138,8 +103,8 @@ public final class CombinedCommand implements Callable<Integer> {
                 .with("seed", first)
                 .with("rounds", rounds)
                 .with("seconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fromNs));
-        terminal.print(totals.addTo(summary).line(output.json()));
-        return ExitCode.DONE.code();
+        print(totals.addTo(summary));
+        return ExitCode.DONE;
     }
 
     private void runRound(
@@ -147,12 +112,12 @@ public final class CombinedCommand implements Callable<Integer> {
         // The first numbers of Random differ little between neighbouring seeds.
         final Random random = new Random(new Random(roundSeed).nextLong());
         final Plan plan = minutes == null ? Plan.brief(random) : Plan.draw(STEPS_PER_ROUND, random);
-        terminal.printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
+        terminal().printNotice("round: seed=" + roundSeed + " settings=" + plan.settings());
         final Path root = Deployment.ROOT.resolve("round" + roundSeed);
         Shell.run("mkdir", root.toString());
         final Product product = new Product(installation, root);
         try {
-            new Round(terminal, product, new ContentCheck(product, aeronDirectory), plan, random).run(totals);
+            new Round(terminal(), product, new ContentCheck(product, aeronDirectory), plan, random).run(totals);
         } catch (final RuntimeException failed) {
             if (keep != null) {
                 Shell.tryRun("cp", "-a", "--sparse=always", root + "/.", keep.toString());

@@ -41,7 +41,7 @@ final class PartitionRun implements AutoCloseable {
         model = new PartitionModel(index);
         load = new WriteLoad(model, random);
         followers = new Followers(product, model);
-        product.whileWaiting(load::check);
+        product.supervisor().whileWaiting(load::check);
     }
 
     Product product() {

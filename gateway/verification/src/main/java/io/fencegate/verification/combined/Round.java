@@ -66,7 +66,7 @@ final class Round {
         } catch (final CommandException failed) {
             throw new CommandException(ExitCode.VIOLATION, current + ": " + failed.getMessage());
         } finally {
-            product.killAll();
+            product.supervisor().killAll();
         }
     }
 

@@ -78,7 +78,7 @@ final class ServerSteps {
         }
         gateway.nodes().forEach(node -> node.disk().free());
         // The gateway looks for space ten times a second. An open before that would use the segment of its start.
-        product.awaitAtMost(1_000, () -> false);
+        product.supervisor().sleep(1_000);
     }
 
     /** Keeps every disk below the reserve until a write is refused. */

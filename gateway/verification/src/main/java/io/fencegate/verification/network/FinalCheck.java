@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Judges a finished run by its history and the journals of its stopped gateway members. Not thread-safe. */
-final class FinalCheck {
+public final class FinalCheck {
     private static final List<Property> REQUIRED =
             List.of(Property.S1, Property.S2, Property.S3, Property.S4, Property.S5, Property.S6, Property.REFUSAL);
 
@@ -34,12 +34,17 @@ final class FinalCheck {
     void history(final History history, final boolean hasJournal) {
         final Findings findings = Properties.check(history);
         findings.violations().forEach(violation -> violations.add(violation.toString()));
-        for (final Property property : REQUIRED) {
-            summary.with("checked" + property, findings.checkedCount(property));
-            if (hasJournal && findings.checkedCount(property) == 0) {
-                violations.add("nothing was checked for " + property);
-            }
+        REQUIRED.forEach(property -> summary.with("checked" + property, findings.checkedCount(property)));
+        if (hasJournal) {
+            unchecked(findings).forEach(property -> violations.add("nothing was checked for " + property));
         }
+    }
+
+    /** Returns the safety properties for which a history gave the checkers nothing to check. */
+    public static List<Property> unchecked(final Findings findings) {
+        return REQUIRED.stream()
+                .filter(property -> findings.checkedCount(property) == 0)
+                .toList();
     }
 
     /** Looks up every acknowledged write in every journal, and compares the journals with each other. */

@@ -2,7 +2,7 @@ package io.fencegate.verification.network;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.verification.harness.Await;
+import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.network.client.Clients;
 import io.fencegate.verification.network.client.Operation;
 import io.fencegate.verification.network.host.Deployment;
@@ -12,7 +12,6 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits on a running deployment, supervising its members and watching its clients meanwhile. Not thread-safe. */
@@ -20,43 +19,31 @@ final class Monitor {
     private static final Set<Operation> SERVICE = EnumSet.of(Operation.LEASE, Operation.WRITE, Operation.READ);
     private static final long SERVICE_LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Starting several JVMs at once can take over a minute on a busy machine. */
-    private static final long MEMBER_LIMIT_NS = TimeUnit.MINUTES.toNanos(3);
-
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(30);
-
+    private final Supervisor supervisor = new Supervisor();
     private final Deployment deployment;
     private final Clients clients;
 
     Monitor(final Deployment deployment, final Clients clients) {
         this.deployment = deployment;
         this.clients = clients;
+        deployment.members().forEach(supervisor::add);
+        supervisor.whileWaiting(clients::check);
     }
 
     /** Waits for a condition. A timeout, an unexpected exit or a client's failure is thrown as a VIOLATION. */
     void await(final String what, final BooleanSupplier condition) {
-        await(what, MEMBER_LIMIT_NS, condition);
-    }
-
-    private void await(final String what, final long limitNs, final BooleanSupplier condition) {
-        Await.until(what, limitNs, () -> {
-            poll();
-            return condition.getAsBoolean();
-        });
+        supervisor.await(what, condition);
     }
 
     void sleep(final long durationMs) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
-        while (System.nanoTime() - deadlineNs < 0) {
-            poll();
-        }
+        supervisor.sleep(durationMs);
     }
 
     /** Waits until a lease, a write and a read that are all requested from now on succeed, and returns how long each took. */
     Map<Operation, Long> awaitService() {
         clients.progress().mark();
         for (final Operation operation : SERVICE) {
-            await(
+            supervisor.await(
                     "a " + operation + " to be acknowledged",
                     SERVICE_LIMIT_NS,
                     () -> clients.progress().delaysNs().containsKey(operation));
@@ -89,13 +76,5 @@ final class Monitor {
                 "every member to join and catch up",
                 () -> positions.keySet().stream()
                         .allMatch(service -> deployment.isHealthy(service, positions.get(service))));
-    }
-
-    private void poll() {
-        LockSupport.parkNanos(POLL_NS);
-        deployment.supervise();
-        if (clients.failure() != null) {
-            throw new CommandException(ExitCode.VIOLATION, clients.failure());
-        }
     }
 }

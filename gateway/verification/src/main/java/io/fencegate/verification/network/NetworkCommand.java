@@ -2,12 +2,9 @@ package io.fencegate.verification.network;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
-import io.fencegate.app.cli.OutputOptions;
 import io.fencegate.app.cli.Terminal;
-import io.fencegate.app.process.LocalDeployment;
-import io.fencegate.verification.harness.MountNamespace;
+import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
-import io.fencegate.verification.harness.SeedOption;
 import io.fencegate.verification.network.host.Clock;
 import io.fencegate.verification.network.host.Deployment;
 import io.fencegate.verification.network.host.Network;
@@ -18,12 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code chaos network}: both clusters in network namespaces, under faults of links, processes, clocks and disks. */
 @Command(
@@ -41,18 +34,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0 every check passed; 2 usage error; 3 this machine cannot run the test; 4 a check failed."
         })
-public final class NetworkCommand implements Callable<Integer> {
-    private final Terminal terminal;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Mixin
-    private SeedOption seed;
-
+public final class NetworkCommand extends IsolatedCommand {
     @Option(
             names = "--members",
             paramLabel = "N",
@@ -85,19 +67,13 @@ public final class NetworkCommand implements Callable<Integer> {
             description = "Save the history, logs and disks in this new directory.")
     private Path keep;
 
-    @Option(names = "--inside", hidden = true, description = "Set once the command runs in its namespaces.")
-    private boolean inside;
-
-    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
-    private String profile;
-
     /**
      * Creates the command.
      *
      * @param terminal receives its output
      */
     public NetworkCommand(final Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     /** Returns why the faults cannot be injected on this machine, or null if they can. */
@@ -117,40 +93,30 @@ public final class NetworkCommand implements Callable<Integer> {
         }
         final List<Fault> faults = Fault.matching(only);
         if (list) {
-            faults.forEach(fault -> terminal.print(String.format(
-                    Locale.ROOT,
-                    "%-38s %2d  %s",
-                    fault,
-                    fault.weight(),
-                    fault.kind().description())));
+            faults.forEach(fault -> terminal()
+                    .print(String.format(
+                            Locale.ROOT,
+                            "%-38s %2d  %s",
+                            fault,
+                            fault.weight(),
+                            fault.kind().description())));
             return ExitCode.DONE.code();
         }
-        if (inside) {
-            return runInside(faults);
-        }
-        final String obstacle = obstacle(faults);
-        if (obstacle != null) {
-            throw new CommandException(ExitCode.NOT_REACHABLE, "SKIPPED: " + obstacle);
-        }
-        if (keep != null) {
-            LocalDeployment.open(keep, "").close();
-        }
-        return MountNamespace.runIsolated(terminal, spec);
+        return isolate(() -> obstacle(faults), keep, seed -> run(faults, seed));
     }
 
-    private int runInside(final List<Fault> faults) {
-        MountNamespace.enterIsolated();
-        final long drawn = seed.draw();
-        final Random random = new Random(drawn);
+    private ExitCode run(final List<Fault> faults, final long seed) {
+        final Random random = new Random(seed);
         final List<Fault> plan = count == null ? faults : Fault.draw(faults, count, random);
-        terminal.printNotice(
-                "starting " + members + " sequencer nodes and " + members + " gateway members: seed=" + drawn + " ...");
+        terminal()
+                .printNotice("starting " + members + " sequencer nodes and " + members + " gateway members: seed=" + seed
+                        + " ...");
         final Deployment deployment = new Deployment(members, stepsClocks(plan), settings);
-        final ResultLine summary = new ResultLine().with("members", members).with("seed", drawn);
-        final List<String> violations = new NetworkRun(terminal, deployment).run(plan, random, summary, keep);
-        terminal.print(summary.line(output.json()));
-        violations.forEach(terminal::printError);
-        return (violations.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        final ResultLine summary = new ResultLine().with("members", members).with("seed", seed);
+        final List<String> violations = new NetworkRun(terminal(), deployment).run(plan, random, summary, keep);
+        print(summary);
+        violations.forEach(terminal()::printError);
+        return violations.isEmpty() ? ExitCode.DONE : ExitCode.VIOLATION;
     }
 
     private static boolean stepsClocks(final List<Fault> faults) {

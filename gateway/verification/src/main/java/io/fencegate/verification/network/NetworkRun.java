@@ -2,7 +2,6 @@ package io.fencegate.verification.network;
 
 import io.aeron.driver.MediaDriver;
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
@@ -115,9 +114,7 @@ final class NetworkRun {
 
     /** Followers stop first, so that no election adds to some of the journals only. */
     private void stopGateways() {
-        if (clients.failure() != null) {
-            throw new CommandException(ExitCode.VIOLATION, clients.failure());
-        }
+        clients.check();
         monitor.sleep(1_000);
         monitor.awaitCaughtUp();
         final int leader = deployment.cluster(Service.GATEWAY).awaitLeader();
@@ -132,10 +129,10 @@ final class NetworkRun {
             final boolean isComplete, final List<WriteLedger> ledgers, final ResultLine summary, final Path keep) {
         final List<Member> gateways = deployment.members(Service.GATEWAY);
         if (keep != null) {
-            Evidence.save(clients.recorder().history(null), keep);
+            Evidence.save(clients.history(null), keep);
         }
         final FinalCheck check = new FinalCheck(violations, summary);
-        check.history(clients.recorder().history(isComplete ? gateways.get(0).journal() : null), isComplete);
+        check.history(clients.history(isComplete ? gateways.get(0).journal() : null), isComplete);
         if (isComplete) {
             check.journals(gateways, ledgers);
             check.destroyedJournals(destroyedJournals, gateways.get(0).journal());

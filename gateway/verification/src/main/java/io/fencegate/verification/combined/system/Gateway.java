@@ -122,16 +122,10 @@ public final class Gateway implements AutoCloseable {
 
     /** Starts every process that is down, and waits until all are ready. */
     public void start() {
-        if (driver != null && driver.isDown()) {
-            driver.server().start();
-            product.await(driver + " to be ready", driver::isReady);
+        if (driver != null) {
+            product.supervisor().start(List.of(driver));
         }
-        final List<SupervisedServer> processes =
-                nodes.stream().map(Node::process).toList();
-        processes.stream()
-                .filter(SupervisedServer::isDown)
-                .forEach(process -> process.server().start());
-        product.await(processes + " to be ready", () -> processes.stream().allMatch(SupervisedServer::isReady));
+        product.supervisor().start(nodes.stream().map(Node::process).toList());
     }
 
     /** Stops some nodes, with SIGTERM or SIGKILL. */

@@ -6,14 +6,12 @@ import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.server.SupervisedServer;
+import io.fencegate.verification.harness.server.Supervisor;
 import io.fencegate.verification.network.host.Installation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -25,13 +23,7 @@ public final class Product {
     /** The address of the sequencer's only node. */
     public static final String SEQUENCER = "127.0.0.1:13110";
 
-    /** Starting several JVMs at once can take over a minute on a busy machine. */
-    private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(3);
-
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(15);
-
-    private final List<SupervisedServer> servers = new ArrayList<>();
-    private final List<Runnable> checks = new ArrayList<>();
+    private final Supervisor supervisor = new Supervisor();
     private final Installation installation;
     private final Path root;
     private int commands;
@@ -65,9 +57,7 @@ public final class Product {
         final List<String> key = List.of("--set", Settings.SEAL_KEY_FILE.name() + "=" + DataDirectory.sealKey(root));
         final List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(launcher(Stream.of(args, options, key).flatMap(List::stream)));
-        final SupervisedServer server = new SupervisedServer(name, root.resolve("log"), command, firstStartOptions);
-        servers.add(server);
-        return server;
+        return supervisor.add(new SupervisedServer(name, root.resolve("log"), command, firstStartOptions));
     }
 
     /** Starts a command. An argument that is a list is expanded. */
@@ -92,37 +82,14 @@ public final class Product {
         return invocation;
     }
 
-    /** Adds a check that runs whenever this waits. */
-    public void whileWaiting(final Runnable check) {
-        checks.add(check);
+    /** Returns the supervisor of its servers. */
+    public Supervisor supervisor() {
+        return supervisor;
     }
 
-    /**
-     * Waits for a condition.
-     *
-     * @throws CommandException VIOLATION after a timeout, a server's unexpected exit or a failed check
-     */
+    /** Waits for a condition, as the supervisor does. */
     public void await(final String what, final BooleanSupplier condition) {
-        Await.until(what, LIMIT_NS, () -> {
-            servers.forEach(SupervisedServer::supervise);
-            checks.forEach(Runnable::run);
-            if (condition.getAsBoolean()) {
-                return true;
-            }
-            LockSupport.parkNanos(POLL_NS);
-            return false;
-        });
-    }
-
-    /** Waits for a condition, but gives up silently after a time. */
-    public void awaitAtMost(final long durationMs, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs);
-        await("time to pass", () -> condition.getAsBoolean() || System.nanoTime() - deadlineNs > 0);
-    }
-
-    /** Kills every server. */
-    public void killAll() {
-        servers.stream().filter(server -> server.server().isAlive()).forEach(SupervisedServer::kill);
+        supervisor.await(what, condition);
     }
 
     /** Returns the exception for a failed check. */

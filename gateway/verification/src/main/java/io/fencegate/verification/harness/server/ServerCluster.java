@@ -33,12 +33,6 @@ public final class ServerCluster {
         return members.get(index);
     }
 
-    /** Starts every member that is not alive, and waits until all are ready. */
-    public void startAll() {
-        members.stream().filter(member -> !member.isAlive()).forEach(Server::start);
-        members.forEach(Server::awaitReady);
-    }
-
     /** Returns a member's own view of its state. */
     public RaftStatus status(final int index) {
         final Server member = member(index);

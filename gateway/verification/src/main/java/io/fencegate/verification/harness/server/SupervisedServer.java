@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A server with a supervisor that acts as its systemd unit does. Not thread-safe. */
@@ -23,35 +24,47 @@ public class SupervisedServer {
 
     private final String name;
     private final Path logs;
-    private final List<String> command;
+    private final Supplier<ChildProcess> launcher;
     private final Server server = new Server(this::launch);
     private final List<Integer> exits = new ArrayList<>();
-    private List<String> firstStartOptions;
+
     private Set<ExitCode> toleratedExits = Set.of();
     private long exitedNs;
     private boolean isRestartDue;
 
     /**
-     * Creates a stopped server.
+     * Creates a stopped server that runs a command.
      *
      * @param logs the directory for its log
      * @param firstStartOptions added to the command at the first start only
      */
-    @SuppressWarnings("this-escape")
     public SupervisedServer(
             final String name, final Path logs, final List<String> command, final List<String> firstStartOptions) {
+        this(name, logs, launcherOf(name, logs, command, firstStartOptions));
+    }
+
+    /** Creates a stopped server. The launcher is called for each start, and must log to {@code NAME.log} in {@code logs}. */
+    @SuppressWarnings("this-escape")
+    public SupervisedServer(final String name, final Path logs, final Supplier<ChildProcess> launcher) {
         this.name = name;
         this.logs = logs;
-        this.command = command;
-        this.firstStartOptions = firstStartOptions;
+        this.launcher = launcher;
+    }
+
+    private static Supplier<ChildProcess> launcherOf(
+            final String name, final Path logs, final List<String> command, final List<String> firstStartOptions) {
+        final List<String> options = new ArrayList<>(firstStartOptions);
+        return () -> {
+            final List<String> all =
+                    Stream.concat(command.stream(), options.stream()).toList();
+            options.clear();
+            return ChildProcess.startCommand(name, logs, all);
+        };
     }
 
     private ChildProcess launch() {
-        final List<String> all =
-                Stream.concat(command.stream(), firstStartOptions.stream()).toList();
-        firstStartOptions = List.of();
         isRestartDue = false;
-        return ChildProcess.startCommand(name, logs, all);
+        return launcher.get();
     }
 
     /**

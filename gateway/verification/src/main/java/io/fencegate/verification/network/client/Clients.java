@@ -1,9 +1,15 @@
 package io.fencegate.verification.network.client;
 
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
 import io.fencegate.client.ClientConfig;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.storage.durability.Durability;
 import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.load.WriteLedger;
+import io.fencegate.verification.history.Event;
+import io.fencegate.verification.history.History;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +25,8 @@ public final class Clients {
     /** Clients sleep rather than spin, to leave the cores to the servers. */
     static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
-    private final HistoryRecorder recorder = new HistoryRecorder();
+    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
+    private final HistoryRecorder recorder = new HistoryRecorder(System.nanoTime(), events::add);
     private final Progress progress = new Progress();
     private final ClientLoops loops = new ClientLoops();
     private final List<Thread> threads = new ArrayList<>();
@@ -64,9 +71,16 @@ public final class Clients {
         loops.bulk(isOn);
     }
 
-    /** Returns the first unexpected exception of a client, or null. */
-    public String failure() {
-        return failure.get();
+    /** Throws a VIOLATION if a client has had an unexpected exception. */
+    public void check() {
+        if (failure.get() != null) {
+            throw new CommandException(ExitCode.VIOLATION, failure.get());
+        }
+    }
+
+    /** Returns the calls so far, followed by the contents of a journal unless that is null. */
+    public History history(final Path journal) {
+        return HistoryRecorder.history(events, Durability.DISK, journal, resource -> true);
     }
 
     /** Returns the tracker of acknowledgements. */

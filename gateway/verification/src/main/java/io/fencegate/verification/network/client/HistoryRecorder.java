@@ -9,19 +9,52 @@ import io.fencegate.verification.history.HistoryHeader;
 import io.fencegate.verification.history.JournalEvents;
 import io.fencegate.verification.history.Transport;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** Collects the events of several client threads into one history. Thread-safe. */
+/** Turns the calls of several clients into the events of one history. Thread-safe if its sink is. */
 public final class HistoryRecorder {
-    private final long startNs = System.nanoTime();
     private final AtomicLong ops = new AtomicLong();
-    private final Queue<Event> events = new ConcurrentLinkedQueue<>();
+    private final long startNs;
+    private final Consumer<Event> sink;
 
     /** A recorded call that has not ended. */
     record Call(Event event, long calledNs) {}
+
+    /** Creates a recorder whose times count from a value of {@link System#nanoTime()}, which all local processes share. */
+    HistoryRecorder(final long startNs, final Consumer<Event> sink) {
+        this.startNs = startNs;
+        this.sink = sink;
+    }
+
+    /**
+     * RequestReader recorded events, and appends the contents of a journal.
+     *
+     * @param durability that of the gateway
+     * @param journal the journal's directory, or null to append nothing
+     * @param resources selects the journal's records
+     */
+    public static History history(
+            final Collection<Event> events,
+            final Durability durability,
+            final Path journal,
+            final Predicate<String> resources) {
+        final History history = new History(new HistoryHeader(durability, true, Transport.STREAM));
+        // Of events at the same instant, calls come first, so that no order is claimed between them.
+        events.stream()
+                .sorted(Comparator.comparingLong(Event::atNs)
+                        .thenComparing(event -> !event.kind().isCall()))
+                .forEach(history::add);
+        if (journal != null) {
+            final long endNs =
+                    history.events().stream().mapToLong(Event::atNs).max().orElse(0);
+            JournalEvents.add(history, journal, "gateway", endNs, resources);
+        }
+        return history;
+    }
 
     /** Begins an event that happened at a time of {@link System#nanoTime()}. */
     EventBuilder event(final long atNs, final String actor, final EventKind kind) {
@@ -31,7 +64,7 @@ public final class HistoryRecorder {
     /** Records a call under a new operation number. */
     Call call(final EventBuilder called) {
         final Event event = called.op(ops.incrementAndGet()).build();
-        events.add(event);
+        sink.accept(event);
         return new Call(event, startNs + event.atNs());
     }
 
@@ -45,25 +78,11 @@ public final class HistoryRecorder {
     }
 
     void add(final EventBuilder event) {
-        events.add(event.build());
+        sink.accept(event.build());
     }
 
     /** Records a fault for readers of the history. The checkers excuse nothing because of it. */
     public void fault(final String name) {
         add(event(System.nanoTime(), "harness", EventKind.FAULT).word(name));
-    }
-
-    /** Returns the events so far, followed by the contents of a journal unless that is null. */
-    public History history(final Path journal) {
-        final History history = new History(new HistoryHeader(Durability.DISK, true, Transport.STREAM));
-        // Of events at the same instant, calls come first, so that no order is claimed between them.
-        events.stream()
-                .sorted(Comparator.comparingLong(Event::atNs)
-                        .thenComparing(event -> !event.kind().isCall()))
-                .forEach(history::add);
-        if (journal != null) {
-            JournalEvents.add(history, journal, "gateway", System.nanoTime() - startNs, resource -> true);
-        }
-        return history;
     }
 }

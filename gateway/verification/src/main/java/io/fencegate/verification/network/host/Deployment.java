@@ -100,11 +100,6 @@ public final class Deployment {
                         + Service.GATEWAY.endpoint(host, 1)));
     }
 
-    /** Runs every member's supervisor once. */
-    public void supervise() {
-        members().forEach(Member::supervise);
-    }
-
     /** Returns whether a cluster has one leader, and all members are ready, out of elections and committed up to a position. */
     public boolean isHealthy(final Service service, final long position) {
         int leaders = 0;

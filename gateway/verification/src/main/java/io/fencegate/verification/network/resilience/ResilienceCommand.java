@@ -1,4 +1,4 @@
-package io.fencegate.verification.resilience;
+package io.fencegate.verification.network.resilience;
 
 import io.fencegate.app.cli.CommandException;
 import io.fencegate.app.cli.ExitCode;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code chaos resilience}: what a client comes back from, and how fast. */
+/** {@code chaos resilience}: how a client recovers from faults, and how fast. It runs on loopback and needs no root. */
 @Command(
         name = "resilience",
         description = {
@@ -63,9 +63,9 @@ public final class ResilienceCommand implements Callable<Integer> {
     private String profile;
 
     /**
-     * The command.
+     * Creates the command.
      *
-     * @param terminal that it talks to
+     * @param terminal receives its output
      */
     public ResilienceCommand(final Terminal terminal) {
         this.terminal = terminal;
@@ -73,38 +73,38 @@ public final class ResilienceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final List<Fault> faults = chosen();
+        final List<RecoveryFault> faults = chosen();
         if (list) {
             faults.forEach(
                     fault -> terminal.print(fault.number() + "  " + fault.title() + "  expected: " + fault.expected()));
             return ExitCode.DONE.code();
         }
         terminal.printNotice("starting 3 sequencer nodes, 2 media drivers, a gateway and 3 clients ...");
-        final List<Row> rows = new ArrayList<>();
-        try (LocalDeployment stage = LocalDeployment.open(keep, "fencegate-chaos-");
-                Laboratory laboratory = Laboratory.open(stage, full ? Times.full() : Times.brief())) {
-            for (final Fault fault : faults) {
+        final List<FaultResult> results = new ArrayList<>();
+        try (LocalDeployment processes = LocalDeployment.open(keep, "fencegate-chaos-")) {
+            final ResilienceRun run = new ResilienceRun(processes, full ? Timeouts.FULL : Timeouts.SHORT);
+            for (final RecoveryFault fault : faults) {
                 terminal.printNotice("fault " + fault.number() + ": " + fault.title() + " ...");
-                final Row row = laboratory.play(fault);
-                rows.add(row);
+                final FaultResult result = run.inject(fault);
+                results.add(result);
                 terminal.printNotice(String.format(
                         Locale.ROOT,
                         "fault %d: %s, %s (%.1f s)",
                         fault.number(),
-                        row.ending(),
-                        row.held() ? row.properties().size() + " properties held" : "BROKEN",
-                        row.tookMs() / 1000.0));
+                        result.outcome(),
+                        result.held() ? result.checked().size() + " properties held" : "BROKEN",
+                        result.tookMs() / 1000.0));
             }
         }
-        print(rows);
-        return (rows.stream().allMatch(Row::held) ? ExitCode.DONE : ExitCode.VIOLATION).code();
+        print(results);
+        return (results.stream().allMatch(FaultResult::held) ? ExitCode.DONE : ExitCode.VIOLATION).code();
     }
 
-    private List<Fault> chosen() {
+    private List<RecoveryFault> chosen() {
         if (numbers.isEmpty()) {
-            return Fault.all();
+            return RecoveryFault.ALL;
         }
-        final List<Fault> chosen = Fault.all().stream()
+        final List<RecoveryFault> chosen = RecoveryFault.ALL.stream()
                 .filter(fault -> numbers.contains(fault.number()))
                 .toList();
         if (chosen.size() != numbers.size()) {
@@ -115,15 +115,15 @@ public final class ResilienceCommand implements Callable<Integer> {
         return chosen;
     }
 
-    private void print(final List<Row> rows) {
+    private void print(final List<FaultResult> results) {
         if (output.json()) {
-            rows.forEach(row -> terminal.print(ResilienceTable.json(row).toString()));
+            results.forEach(result -> terminal.print(result.json().toString()));
             return;
         }
-        ResilienceTable.head().forEach(terminal::print);
-        rows.forEach(row -> terminal.print(ResilienceTable.line(row)));
+        FaultResult.TABLE_HEAD.forEach(terminal::print);
+        results.forEach(result -> terminal.print(result.row()));
         terminal.print("");
-        terminal.print(ResilienceTable.legend());
+        terminal.print(FaultResult.LEGEND);
         if (keep != null) {
             terminal.printNotice("kept dir=" + keep);
         }

@@ -1,4 +1,4 @@
-package io.fencegate.verification.resilience;
+package io.fencegate.verification.network.resilience;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,43 +20,43 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The resilience table in its brief form: one system of real processes, and every fault after the other. Times are told
- * in {@code target/resilience.md}, and not asserted.
+ * {@code chaos resilience} with short timeouts: three faults, or all with {@code -Pfull}, in one deployment. Times are
+ * written to {@code target/resilience.md}, and not asserted.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ResilienceTest {
     /** One fault each of a client, the gateway and the sequencer. */
     private static final Set<Integer> SHORT_FORM = Set.of(1, 5, 7);
 
-    private final List<String> table = new ArrayList<>(ResilienceTable.head());
-    private LocalDeployment stage;
-    private Laboratory laboratory;
+    private final List<String> table = new ArrayList<>(FaultResult.TABLE_HEAD);
+    private LocalDeployment processes;
+    private ResilienceRun run;
 
-    static Stream<Fault> faults() {
-        return Fault.all().stream().filter(fault -> TestForm.IS_FULL || SHORT_FORM.contains(fault.number()));
+    static Stream<RecoveryFault> faults() {
+        return RecoveryFault.ALL.stream().filter(fault -> TestForm.IS_FULL || SHORT_FORM.contains(fault.number()));
     }
 
     @BeforeAll
     @Timeout(value = 180, unit = TimeUnit.SECONDS)
     void open() {
-        stage = LocalDeployment.open(null, "fencegate-chaos-");
-        laboratory = Laboratory.open(stage, Times.brief());
+        processes = LocalDeployment.open(null, "fencegate-chaos-");
+        run = new ResilienceRun(processes, Timeouts.SHORT);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("faults")
     @Timeout(value = 300, unit = TimeUnit.SECONDS)
-    void aClientComesOutOf(final Fault fault) {
-        final Row row = laboratory.play(fault);
-        table.add(ResilienceTable.line(row));
+    void aClientRecoversFrom(final RecoveryFault fault) {
+        final FaultResult result = run.inject(fault);
+        table.add(result.row());
 
-        assertTrue(row.held(), () -> row.broken() + " " + row.story());
+        assertTrue(result.held(), () -> result.broken() + " " + result.timeline());
     }
 
     @AfterAll
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
     void close() throws IOException {
-        stage.close();
+        processes.close();
         Files.write(Path.of("target", "resilience.md"), table);
     }
 }

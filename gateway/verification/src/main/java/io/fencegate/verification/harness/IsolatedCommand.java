@@ -1,0 +1,73 @@
+package io.fencegate.verification.harness;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.OutputOptions;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.app.process.LocalDeployment;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A command that runs itself again in private mount, network and PID namespaces, so that it leaves nothing behind. */
+public abstract class IsolatedCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Mixin
+    private SeedOption seed;
+
+    @Option(names = "--inside", hidden = true, description = "Set once the command runs in its namespaces.")
+    private boolean inside;
+
+    @Option(names = "--profile", hidden = true, description = "Chosen by the launcher.")
+    private String profile;
+
+    /** Creates a command that prints to a terminal. */
+    protected IsolatedCommand(final Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /**
+     * Runs a test in the namespaces.
+     *
+     * @param obstacle returns why this machine cannot run the test, or null
+     * @param keep a directory that must be new or empty, or null
+     * @param test takes the seed and returns the exit code
+     * @throws CommandException NOT_REACHABLE if there is an obstacle
+     */
+    protected final int isolate(final Supplier<String> obstacle, final Path keep, final LongFunction<ExitCode> test) {
+        if (inside) {
+            MountNamespace.enterIsolated();
+            return test.apply(seed.draw()).code();
+        }
+        final String reason = obstacle.get();
+        if (reason != null) {
+            throw new CommandException(ExitCode.NOT_REACHABLE, "SKIPPED: " + reason);
+        }
+        if (keep != null) {
+            LocalDeployment.open(keep, "").close();
+        }
+        return MountNamespace.runIsolated(terminal, spec);
+    }
+
+    /** Prints the result, as JSON if that was requested. */
+    protected final void print(final ResultLine summary) {
+        terminal.print(summary.line(output.json()));
+    }
+
+    /** Returns the terminal. */
+    protected final Terminal terminal() {
+        return terminal;
+    }
+}
