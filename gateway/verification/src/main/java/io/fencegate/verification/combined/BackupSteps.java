@@ -136,7 +136,7 @@ final class BackupSteps {
                 throw Product.violation(change + " did not refuse a backup: " + change.out() + " " + change.err());
             }
         }
-        all.forEach(backup -> product.run("audit", "--verify", backup));
+        product.verify(all);
     }
 
     /** After a restore, the journal may be behind the newest backup, and so needs another target. */

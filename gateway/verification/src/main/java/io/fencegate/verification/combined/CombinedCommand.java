@@ -7,7 +7,6 @@ import io.fencegate.app.cli.Terminal;
 import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.launch.Drivers;
-import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.system.Product;
 import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
@@ -43,9 +42,6 @@ import picocli.CommandLine.Option;
         })
 public final class CombinedCommand extends IsolatedCommand {
     private static final int STEPS_PER_ROUND = 30;
-
-    /** Most servers live for seconds, so the optimising compiler costs more than it gives. */
-    private static final String JVM_FLAGS = "-XX:TieredStopAtLevel=1";
 
     /** Outages are intended here. The field keeps the logger, and so its level, from being collected. */
     private static final Logger CLIENT_LOG = Logger.getLogger("io.fencegate.client");
@@ -89,7 +85,7 @@ public final class CombinedCommand extends IsolatedCommand {
         Shell.run("ip", "link", "set", "lo", "up");
         final Path home = Deployment.ROOT.resolve("product");
         final Installation installation =
-                new Installation(home, checkout == null ? Installation.checkout() : checkout, JVM_FLAGS);
+                new Installation(home, checkout == null ? Installation.checkout() : checkout, true);
         final long fromNs = System.nanoTime();
 
         final Totals totals = new Totals();
@@ -117,7 +113,7 @@ public final class CombinedCommand extends IsolatedCommand {
         Shell.run("mkdir", root.toString());
         final Product product = new Product(installation, root);
         try {
-            new Round(terminal(), product, new ContentCheck(product, aeronDirectory), plan, random).run(totals);
+            new Round(terminal(), product, aeronDirectory, plan, random).run(totals);
         } catch (final RuntimeException failed) {
             if (keep != null) {
                 Shell.tryRun("cp", "-a", "--sparse=always", root + "/.", keep.toString());

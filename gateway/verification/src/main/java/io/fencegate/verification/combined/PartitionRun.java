@@ -7,9 +7,9 @@ import io.fencegate.verification.combined.client.WriteLoad;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Gateway;
 import io.fencegate.verification.combined.system.Product;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -80,7 +80,7 @@ final class PartitionRun implements AutoCloseable {
 
     /** Returns a stopped single gateway with an empty disk at an address that the load does not know. */
     Gateway newTrialGateway() {
-        return newGateway(1, portOf(PartitionModel.COUNT), false);
+        return newGateway(1, portOf(PartitionModel.COUNT + model.index()), false);
     }
 
     private Gateway newGateway(final int size, final int port, final boolean isNew) {
@@ -124,7 +124,14 @@ final class PartitionRun implements AutoCloseable {
     void awaitWrites(final int count) {
         final long target = load.acknowledged() + count;
         load.resume();
-        product.await(count + " writes to be acknowledged", () -> load.acknowledged() >= target);
+        awaitUnderFullLoad(count + " writes to be acknowledged", () -> load.acknowledged() >= target);
+    }
+
+    /** Waits for a condition that writes bring about, and meanwhile lets the load run without rests. */
+    void awaitUnderFullLoad(final String what, final BooleanSupplier condition) {
+        load.skipRests(true);
+        product.await(what, condition);
+        load.skipRests(false);
     }
 
     /** Compares the gateway and the followers with the model. */
@@ -157,8 +164,7 @@ final class PartitionRun implements AutoCloseable {
         }
         followers.close();
         gateway.stop(gateway.nodes(), true);
-        final List<Gateway.Node> nodes = gateway.nodes();
-        nodes.forEach(node -> product.run("audit", "--verify", node.journal()));
+        product.verify(gateway.nodes().stream().map(Gateway.Node::journal).toList());
     }
 
     @Override

@@ -1,94 +1,88 @@
 package io.fencegate.verification.combined;
 
 import io.fencegate.app.cli.CommandException;
-import io.fencegate.app.cli.ExitCode;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.combined.model.PartitionModel;
 import io.fencegate.verification.combined.system.Product;
+import io.fencegate.verification.harness.Await;
 import io.fencegate.verification.harness.server.SupervisedServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.LangUtil;
 
-/** Runs one plan on a new deployment, and compares it with the model after every step. Not thread-safe. */
+/** Runs one plan on a new deployment. The partitions take their steps at the same time, each on a thread of its own. */
 final class Round {
-    private static final int WRITES_BETWEEN_STEPS_MAX = 150;
-
-    private final List<PartitionRun> partitions = new ArrayList<>();
-    private final List<ServerSteps> servers = new ArrayList<>();
-    private final List<BackupSteps> backups = new ArrayList<>();
-    private final Terminal terminal;
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final List<Product> products = new ArrayList<>();
+    private final List<PartitionSteps> partitions = new ArrayList<>();
     private final Product product;
-    private final Plan plan;
-    private final Random random;
-    private String current = "start";
 
     Round(
             final Terminal terminal,
             final Product product,
-            final ContentCheck contents,
+            final String aeronDirectory,
             final Plan plan,
             final Random random) {
-        this.terminal = terminal;
         this.product = product;
-        this.plan = plan;
-        this.random = random;
+        products.add(product);
         for (int index = 0; index < PartitionModel.COUNT; index++) {
-            partitions.add(new PartitionRun(product, contents, index, plan.settings(), new Random(random.nextLong())));
-            servers.add(new ServerSteps(partitions.get(index), random));
-            backups.add(new BackupSteps(partitions.get(index), servers.get(index), random));
+            final Product own = product.forOtherThread();
+            own.supervisor().whileWaiting(this::checkNotFailed);
+            products.add(own);
+            final PartitionRun partition = new PartitionRun(
+                    own, new ContentCheck(own, aeronDirectory), index, plan.settings(), new Random(random.nextLong()));
+            partitions.add(new PartitionSteps(terminal, partition, plan, new Random(random.nextLong())));
         }
     }
 
     /**
-     * Runs the plan. After a failure the servers are killed, and their files stay.
+     * Runs the plan. The first failure ends both partitions; then the servers are killed, and their files stay.
      *
      * @throws CommandException VIOLATION with the step that failed
      */
     void run(final Totals totals) {
+        final List<Thread> threads = new ArrayList<>();
         try {
             final SupervisedServer sequencer = product.startSequencer();
             product.await("the sequencer to be ready", sequencer::isReady);
-            partitions.forEach(partition -> partition.switchTo(partition.newGateway(1, true)));
-            for (int i = 0; i < plan.entries().size(); i++) {
-                current = "step " + (i + 1) + "/" + plan.entries().size() + " "
-                        + plan.entries().get(i);
-                run(plan.entries().get(i));
-                totals.onStep();
+            partitions.forEach(partition -> threads.add(start(partition, totals)));
+            // Every wait of a partition has a time limit of its own.
+            product.supervisor()
+                    .await(
+                            "the partitions",
+                            Long.MAX_VALUE,
+                            () -> threads.stream().noneMatch(Thread::isAlive));
+            if (failure.get() == null) {
+                sequencer.stop();
             }
-            current = "end";
-            for (int index = 0; index < partitions.size(); index++) {
-                finish(partitions.get(index), backups.get(index), totals);
-            }
-            sequencer.stop();
         } catch (final CommandException failed) {
-            throw new CommandException(ExitCode.VIOLATION, current + ": " + failed.getMessage());
+            failure.compareAndSet(null, Product.violation("sequencer: " + failed.getMessage()));
         } finally {
-            product.supervisor().killAll();
+            Await.until(
+                    "the partitions to end",
+                    Long.MAX_VALUE,
+                    () -> threads.stream().noneMatch(Thread::isAlive));
+            products.forEach(each -> each.supervisor().killAll());
+        }
+        if (failure.get() != null) {
+            LangUtil.rethrowUnchecked(failure.get());
         }
     }
 
-    private void run(final Plan.Entry entry) {
-        final long fromNs = System.nanoTime();
-        final PartitionRun partition = partitions.get(entry.partition());
-        partition.awaitWrites(1 + random.nextInt(WRITES_BETWEEN_STEPS_MAX));
-        entry.step().run(servers.get(entry.partition()), backups.get(entry.partition()));
-        if (random.nextBoolean()) {
-            partition.check();
-        }
-        partition.awaitWrites(1);
-        partition.check();
-        terminal.printNotice(current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+    private Thread start(final PartitionSteps partition, final Totals totals) {
+        final Thread thread = new Thread(() -> partition.run(totals), partition.toString());
+        thread.setUncaughtExceptionHandler((source, thrown) -> failure.compareAndSet(null, thrown));
+        thread.start();
+        return thread;
     }
 
-    private static void finish(final PartitionRun partition, final BackupSteps backups, final Totals totals) {
-        partition.stopAndVerify();
-        backups.verifyAll();
-        final ContentCheck.Range range =
-                ContentCheck.checkJournal(partition.gateway().nodes().get(0).journal(), partition.model());
-        partition.close();
-        totals.add(partition, backups.count(), range);
+    private void checkNotFailed() {
+        if (failure.get() != null) {
+            throw new CancellationException("the round has failed elsewhere");
+        }
     }
 }

@@ -86,7 +86,8 @@ final class ServerSteps {
         final Gateway gateway = partition.gateway();
         final long refused = partition.load().refusedAsFull();
         gateway.nodes().forEach(node -> node.disk().shrink(Gateway.LOW_SPACE_BYTES));
-        product.await("a write to be refused", () -> partition.load().refusedAsFull() > refused);
+        partition.awaitUnderFullLoad(
+                "a write to be refused", () -> partition.load().refusedAsFull() > refused);
         if (random.nextBoolean()) {
             restart(random.nextBoolean());
         }
@@ -102,7 +103,7 @@ final class ServerSteps {
             node.process().tolerate(ExitCode.USAGE, ExitCode.IMPOSSIBLE);
         }
         // Sealing a segment frees space, so the disk is filled repeatedly.
-        product.await("the full disk to take effect", () -> {
+        partition.awaitUnderFullLoad("the full disk to take effect", () -> {
             node.disk().fill();
             return !node.process().server().isAlive() || partition.load().refusedAsFull() > refused;
         });

@@ -3,7 +3,7 @@ package io.fencegate.verification.combined;
 import io.fencegate.verification.combined.client.ContentCheck;
 import io.fencegate.verification.harness.ResultLine;
 
-/** Counts what a run has exercised, so that one that did nothing cannot pass for a test. Not thread-safe. */
+/** Counts what a run has exercised, so that one that did nothing cannot pass for a test. Thread-safe. */
 final class Totals {
     private long steps;
     private long acknowledged;
@@ -13,12 +13,12 @@ final class Totals {
     private long reclaims;
     private long trimmed;
 
-    void onStep() {
+    synchronized void onStep() {
         steps++;
     }
 
     /** Adds a partition at the end of its round, with what one of its journals then holds. */
-    void add(final PartitionRun partition, final int backupCount, final ContentCheck.Range journal) {
+    synchronized void add(final PartitionRun partition, final int backupCount, final ContentCheck.Range journal) {
         acknowledged += partition.load().acknowledged();
         refusedAsFull += partition.load().refusedAsFull();
         followed += partition.followers().printed();
@@ -27,7 +27,7 @@ final class Totals {
         trimmed += partition.trimmed();
     }
 
-    ResultLine addTo(final ResultLine line) {
+    synchronized ResultLine addTo(final ResultLine line) {
         return line.with("steps", steps)
                 .with("acknowledged", acknowledged)
                 .with("refusedAsFull", refusedAsFull)

@@ -7,6 +7,7 @@ import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.network.host.Clock;
 import io.fencegate.verification.network.host.Deployment;
+import io.fencegate.verification.network.host.Installation;
 import io.fencegate.verification.network.host.Network;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +68,9 @@ public final class NetworkCommand extends IsolatedCommand {
             description = "Save the history, logs and disks in this new directory.")
     private Path keep;
 
+    @Option(names = "--short-run", hidden = true, description = "Tune the members' JVMs for start-up.")
+    private boolean isShortRun;
+
     /**
      * Creates the command.
      *
@@ -111,7 +115,8 @@ public final class NetworkCommand extends IsolatedCommand {
         terminal()
                 .printNotice("starting " + members + " sequencer nodes and " + members + " gateway members: seed=" + seed
                         + " ...");
-        final Deployment deployment = new Deployment(members, stepsClocks(plan), settings);
+        final Deployment deployment =
+                new Deployment(members, stepsClocks(plan), settings, isShortRun);
         final ResultLine summary = new ResultLine().with("members", members).with("seed", seed);
         final List<String> violations = new NetworkRun(terminal(), deployment).run(plan, random, summary, keep);
         print(summary);

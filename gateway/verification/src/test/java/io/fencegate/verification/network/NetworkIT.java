@@ -30,7 +30,14 @@ class NetworkIT {
         final String obstacle = NetworkCommand.obstacle(faults);
         assumeTrue(obstacle == null, () -> "SKIPPED: " + obstacle);
 
-        final ChaosRun run = ChaosRun.of("chaos", "network", "--seed", "1", "--only", String.join(",", only));
+        final ChaosRun run = ChaosRun.of(
+                "chaos",
+                "network",
+                "--seed",
+                "1",
+                "--only",
+                String.join(",", only),
+                "--short-run=" + !TestForm.IS_FULL);
 
         assertEquals(0, run.exitCode(), run::toString);
         final Map<String, Integer> summary = run.summary();

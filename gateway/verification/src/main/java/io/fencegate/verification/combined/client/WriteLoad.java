@@ -34,6 +34,7 @@ import java.util.function.Supplier;
  */
 public final class WriteLoad implements AutoCloseable {
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(40);
+    private static final long REST_SHORT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int WRITES_PER_LOCK_MAX = 12;
     private static final int PAYLOAD_LENGTH_MAX = 16 << 10;
 
@@ -46,6 +47,7 @@ public final class WriteLoad implements AutoCloseable {
     private volatile FencegateConnection connection;
     private volatile Throwable failure;
     private volatile boolean isClosed;
+    private volatile boolean skipsRests;
     private volatile boolean isRestoreUnreported;
     private boolean isPaused = true;
     private boolean isBusy;
@@ -85,6 +87,11 @@ public final class WriteLoad implements AutoCloseable {
         isPaused = false;
     }
 
+    /** Sets whether the thread takes one lock right after the other. */
+    public void skipRests(final boolean isOn) {
+        skipsRests = isOn;
+    }
+
     /** Returns the number of acknowledged writes and deletions. */
     public long acknowledged() {
         return acknowledged.get();
@@ -121,7 +128,7 @@ public final class WriteLoad implements AutoCloseable {
                     }
                     end();
                 }
-                LockSupport.parkNanos(REST_NS);
+                LockSupport.parkNanos(skipsRests ? REST_SHORT_NS : REST_NS);
             }
         } catch (final InterruptedException | RuntimeException | Error unexpected) {
             failure = isClosed ? null : unexpected;

@@ -12,6 +12,7 @@ import io.fencegate.verification.network.host.Installation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -23,16 +24,28 @@ public final class Product {
     /** The address of the sequencer's only node. */
     public static final String SEQUENCER = "127.0.0.1:13110";
 
+    private static final int AUDITS_AT_ONCE = 3;
+
     private final Supervisor supervisor = new Supervisor();
     private final Installation installation;
     private final Path root;
-    private int commands;
+    private final AtomicInteger commands;
 
     /** Creates a seal key in the existing directory that holds all files of a round. */
     public Product(final Installation installation, final Path root) {
+        this(installation, root, new AtomicInteger());
+        SealKeyFile.create(DataDirectory.sealKey(root));
+    }
+
+    private Product(final Installation installation, final Path root, final AtomicInteger commands) {
         this.installation = installation;
         this.root = root;
-        SealKeyFile.create(DataDirectory.sealKey(root));
+        this.commands = commands;
+    }
+
+    /** Returns a product with the same files and a supervisor of its own. */
+    public Product forOtherThread() {
+        return new Product(installation, root, commands);
     }
 
     /** Returns the directory that holds all files. */
@@ -62,7 +75,7 @@ public final class Product {
 
     /** Starts a command. An argument that is a list is expanded. */
     public Invocation start(final Object... args) {
-        final String name = "command" + ++commands + "-" + args[0];
+        final String name = "command" + commands.incrementAndGet() + "-" + args[0];
         final List<String> command =
                 launcher(Stream.of(args).flatMap(arg -> arg instanceof List<?> list ? list.stream() : Stream.of(arg)));
         return new Invocation(
@@ -74,6 +87,18 @@ public final class Product {
     /** Runs a command that must succeed. */
     public Invocation run(final Object... args) {
         return finish(start(args)).requireSuccess();
+    }
+
+    /** Runs {@code audit --verify} on journals or backups, a few at a time. Each must pass. */
+    public void verify(final List<Path> directories) {
+        for (int from = 0; from < directories.size(); from += AUDITS_AT_ONCE) {
+            directories.stream()
+                    .skip(from)
+                    .limit(AUDITS_AT_ONCE)
+                    .map(directory -> start("audit", "--verify", directory))
+                    .toList()
+                    .forEach(audit -> finish(audit).requireSuccess());
+        }
     }
 
     /** Waits for a command to end. */

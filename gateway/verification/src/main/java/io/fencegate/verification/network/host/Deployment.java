@@ -39,12 +39,14 @@ public final class Deployment {
      * @param size the number of hosts
      * @param hasFakeClocks whether members run under libfaketime
      * @param settings further settings of all members, by name
+     * @param isShortRun whether the members' JVMs are tuned for start-up
      */
-    public Deployment(final int size, final boolean hasFakeClocks, final Map<String, String> settings) {
+    public Deployment(
+            final int size, final boolean hasFakeClocks, final Map<String, String> settings, final boolean isShortRun) {
         this.size = size;
         mountRoot();
         network = new Network(size);
-        installation = new Installation(ROOT.resolve("product"));
+        installation = new Installation(ROOT.resolve("product"), Installation.checkout(), isShortRun);
         SealKeyFile.create(DataDirectory.sealKey(ROOT));
         for (int host = 0; host < size; host++) {
             clocks.add(new Clock(ROOT.resolve("clock" + host)));

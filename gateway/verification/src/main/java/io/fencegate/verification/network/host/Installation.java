@@ -11,18 +11,33 @@ import java.util.List;
 
 /** A copy of the built product, laid out as the distribution is, so that a rebuild of the checkout cannot disturb a run. */
 public final class Installation {
+    /** For servers that live for seconds, the optimising compiler costs more than it gives. */
+    private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+
     private final Path home;
+    private final String cache;
     private final String jvmFlags;
 
-    /** Copies launcher, jars and profiles of this checkout into a new directory. */
-    public Installation(final Path home) {
-        this(home, checkout(), "");
+    /**
+     * Copies launcher, jars and profiles of a built checkout into a new directory. The loopback interface must be up.
+     *
+     * @param startsOften whether to tune the JVMs for start-up, instead of running them as shipped
+     */
+    public Installation(final Path home, final Path checkout, final boolean startsOften) {
+        this.home = home;
+        copy(checkout, home);
+        if (startsOften) {
+            cache = "";
+            jvmFlags = QUICK_COMPILER_ONLY + " " + ClassData.create(home, (flags, args) -> command(QUICK_COMPILER_ONLY + " " + flags, List.of(), args));
+        } else {
+            cache = home.resolve("cache").toString();
+            jvmFlags = "";
+            // The first start builds the class data archive that all later starts share.
+            Shell.run(command(List.of(), List.of("--version")).toArray(String[]::new));
+        }
     }
 
-    /** Copies launcher, jars and profiles of a built checkout into a new directory, to be run with further JVM flags. */
-    public Installation(final Path home, final Path checkout, final String jvmFlags) {
-        this.home = home;
-        this.jvmFlags = jvmFlags;
+    private static void copy(final Path checkout, final Path home) {
         Shell.run(
                 "install",
                 "-D",
@@ -38,19 +53,21 @@ public final class Installation {
                 checkout.resolve("tuning/jvm").toString(),
                 checkout.resolve("tuning/profiles").toString(),
                 home.resolve("tuning").toString());
-        // The first start builds the class data archive that all later starts share.
-        Shell.run(command(List.of(), List.of("--version")).toArray(String[]::new));
     }
 
     /** Returns the command line that runs the launcher with further environment variables. */
     public List<String> command(final List<String> environment, final List<String> args) {
+        return command(jvmFlags, environment, args);
+    }
+
+    private List<String> command(final String flags, final List<String> environment, final List<String> args) {
         final Path temporary = home.resolve("tmp");
         final List<String> command = new ArrayList<>(List.of(
                 "env",
                 "--chdir=" + temporary,
                 "JAVA_HOME=" + System.getProperty("java.home"),
-                "FENCEGATE_CACHE=" + home.resolve("cache"),
-                "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " " + jvmFlags + " "
+                "FENCEGATE_CACHE=" + cache,
+                "FENCEGATE_JVM_ARGS=-Djava.io.tmpdir=" + temporary + " " + flags + " "
                         + System.getenv().getOrDefault("FENCEGATE_JVM_ARGS", "")));
         command.addAll(environment);
         command.add(home.resolve("bin/fencegate").toString());

@@ -1,0 +1,79 @@
+package io.fencegate.verification.combined;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.verification.combined.client.ContentCheck;
+import io.fencegate.verification.combined.system.Product;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/** Takes one partition through its steps of a plan, and compares it with the model after each. Not thread-safe. */
+final class PartitionSteps {
+    private static final int WRITES_BETWEEN_STEPS_MAX = 150;
+
+    private final Terminal terminal;
+    private final PartitionRun partition;
+    private final ServerSteps servers;
+    private final BackupSteps backups;
+    private final List<Plan.Entry> entries;
+    private final Random random;
+
+    PartitionSteps(final Terminal terminal, final PartitionRun partition, final Plan plan, final Random random) {
+        this.terminal = terminal;
+        this.partition = partition;
+        this.random = random;
+        entries = plan.entries();
+        servers = new ServerSteps(partition, random);
+        backups = new BackupSteps(partition, servers, random);
+    }
+
+    /**
+     * Starts the partition's gateway, takes the steps, and verifies its journals and backups.
+     *
+     * @throws CommandException VIOLATION with the step that failed
+     */
+    void run(final Totals totals) {
+        String current = "start of " + this;
+        try {
+            partition.switchTo(partition.newGateway(1, true));
+            for (int i = 0; i < entries.size(); i++) {
+                if (entries.get(i).partition() == partition.model().index()) {
+                    current = "step " + (i + 1) + "/" + entries.size() + " " + entries.get(i);
+                    final long fromNs = System.nanoTime();
+                    take(entries.get(i).step());
+                    terminal.printNotice(current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+                    totals.onStep();
+                }
+            }
+            current = "end of " + this;
+            finish(totals);
+        } catch (final CommandException failed) {
+            throw Product.violation(current + ": " + failed.getMessage());
+        }
+    }
+
+    private void take(final Step step) {
+        partition.awaitWrites(1 + random.nextInt(WRITES_BETWEEN_STEPS_MAX));
+        step.run(servers, backups);
+        if (random.nextBoolean()) {
+            partition.check();
+        }
+        partition.awaitWrites(1);
+        partition.check();
+    }
+
+    private void finish(final Totals totals) {
+        partition.stopAndVerify();
+        backups.verifyAll();
+        final ContentCheck.Range range =
+                ContentCheck.checkJournal(partition.gateway().nodes().get(0).journal(), partition.model());
+        partition.close();
+        totals.add(partition, backups.count(), range);
+    }
+
+    @Override
+    public String toString() {
+        return "partition " + partition.model().index();
+    }
+}
