@@ -42,7 +42,8 @@ final class PartitionSteps {
                     current = "step " + (i + 1) + "/" + entries.size() + " " + entries.get(i);
                     final long fromNs = System.nanoTime();
                     take(entries.get(i).step());
-                    terminal.printNotice(current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
+                    terminal.printNotice(
+                            current + ": tookMs=" + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs));
                     totals.onStep();
                 }
             }

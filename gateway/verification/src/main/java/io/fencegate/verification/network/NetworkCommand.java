@@ -7,7 +7,6 @@ import io.fencegate.verification.harness.IsolatedCommand;
 import io.fencegate.verification.harness.ResultLine;
 import io.fencegate.verification.network.host.Clock;
 import io.fencegate.verification.network.host.Deployment;
-import io.fencegate.verification.network.host.Installation;
 import io.fencegate.verification.network.host.Network;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,10 +112,9 @@ public final class NetworkCommand extends IsolatedCommand {
         final Random random = new Random(seed);
         final List<Fault> plan = count == null ? faults : Fault.draw(faults, count, random);
         terminal()
-                .printNotice("starting " + members + " sequencer nodes and " + members + " gateway members: seed=" + seed
-                        + " ...");
-        final Deployment deployment =
-                new Deployment(members, stepsClocks(plan), settings, isShortRun);
+                .printNotice("starting " + members + " sequencer nodes and " + members + " gateway members: seed="
+                        + seed + " ...");
+        final Deployment deployment = new Deployment(members, stepsClocks(plan), settings, isShortRun);
         final ResultLine summary = new ResultLine().with("members", members).with("seed", seed);
         final List<String> violations = new NetworkRun(terminal(), deployment).run(plan, random, summary, keep);
         print(summary);

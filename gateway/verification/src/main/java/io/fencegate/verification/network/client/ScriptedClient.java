@@ -78,7 +78,8 @@ public final class ScriptedClient implements WatchListener, AutoCloseable {
         }
     }
 
-    private static void run(final RequestReader commands, final List<ScriptedClient> clients) throws InterruptedException {
+    private static void run(final RequestReader commands, final List<ScriptedClient> clients)
+            throws InterruptedException {
         while (!commands.hasEnded()) {
             int work = 0;
             final LineMessage command = commands.take(0);

@@ -29,7 +29,8 @@ final class ScriptedWriter implements WriteListener, AutoCloseable {
     private long codeReported;
 
     /** Creates an idle writer. The function begins a report about its resource. */
-    ScriptedWriter(final FencedWriter writer, final WriterHistory history, final Function<String, LineMessage> reports) {
+    ScriptedWriter(
+            final FencedWriter writer, final WriterHistory history, final Function<String, LineMessage> reports) {
         this.writer = writer;
         this.history = history;
         this.reports = reports;

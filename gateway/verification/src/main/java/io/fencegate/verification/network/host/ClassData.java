@@ -1,16 +1,17 @@
 package io.fencegate.verification.network.host;
 
-import java.util.function.BiFunction;
 import io.fencegate.app.process.ChildProcess;
-import java.nio.file.Files;
+import io.fencegate.verification.harness.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.nio.file.Path;
 import java.util.Set;
-import io.fencegate.verification.harness.Shell;
 import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
+import java.util.function.BiFunction;
+
 /**
  * A class data archive for servers as well as commands, which halves the cost of a start. The launcher's own archive
  * covers only the client commands.
@@ -32,10 +33,12 @@ final class ClassData {
         final String system = directory.resolve("system").toString();
         final List<Path> lists = List.of(directory.resolve("up.list"), directory.resolve("read.list"));
         final List<String> up = List.of("up", "--nodes", "1", "--dir", system, "--set", "gateway.warmup=100");
-        try (ChildProcess server = ChildProcess.startCommand("up", directory, launcher.apply(recordTo(lists.get(0)), up))) {
+        try (ChildProcess server =
+                ChildProcess.startCommand("up", directory, launcher.apply(recordTo(lists.get(0)), up))) {
             server.await(TIMEOUT_MS);
             // The name is unknown, so the read is refused.
-            Shell.tryRun(launcher.apply(recordTo(lists.get(1)), List.of("read", "any", "--json", "--dir", system)).toArray(String[]::new));
+            Shell.tryRun(launcher.apply(recordTo(lists.get(1)), List.of("read", "any", "--json", "--dir", system))
+                    .toArray(String[]::new));
         }
         final Path archive = directory.resolve("archive");
         final boolean isCreated = Shell.tryRun(

@@ -28,7 +28,9 @@ public final class Installation {
         copy(checkout, home);
         if (startsOften) {
             cache = "";
-            jvmFlags = QUICK_COMPILER_ONLY + " " + ClassData.create(home, (flags, args) -> command(QUICK_COMPILER_ONLY + " " + flags, List.of(), args));
+            jvmFlags = QUICK_COMPILER_ONLY + " "
+                    + ClassData.create(
+                            home, (flags, args) -> command(QUICK_COMPILER_ONLY + " " + flags, List.of(), args));
         } else {
             cache = home.resolve("cache").toString();
             jvmFlags = "";

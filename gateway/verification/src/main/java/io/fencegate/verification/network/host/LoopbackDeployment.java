@@ -4,12 +4,12 @@ import io.fencegate.app.config.Configuration;
 import io.fencegate.app.config.Setting;
 import io.fencegate.app.config.Settings;
 import io.fencegate.app.config.Source;
+import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.launch.SealKeyFile;
 import io.fencegate.app.launch.SharedMemory;
-import io.fencegate.app.launch.DataDirectory;
 import io.fencegate.app.process.ChildProcess;
-import io.fencegate.app.process.ServerProcess;
 import io.fencegate.app.process.LocalDeployment;
+import io.fencegate.app.process.ServerProcess;
 import io.fencegate.cluster.config.PortFinder;
 import io.fencegate.sequencer.MemberEndpoints;
 import io.fencegate.verification.harness.server.ServerCluster;
@@ -164,7 +164,8 @@ public final class LoopbackDeployment {
     }
 
     private SupervisedServer supervise(final String name, final Function<String, ChildProcess> launcher) {
-        return supervisor.add(new SupervisedServer(name, processes.directory().resolve("log"), () -> launcher.apply(name)));
+        return supervisor.add(
+                new SupervisedServer(name, processes.directory().resolve("log"), () -> launcher.apply(name)));
     }
 
     private ChildProcess launchNode(final String name, final int id) {
@@ -187,7 +188,8 @@ public final class LoopbackDeployment {
                         gatewayEndpoint(1)));
     }
 
-    private ChildProcess launchServer(final String name, final List<String> command, final Map<Setting<?>, String> own) {
+    private ChildProcess launchServer(
+            final String name, final List<String> command, final Map<Setting<?>, String> own) {
         final Map<Setting<?>, String> settings = new HashMap<>(own);
         settings.put(Settings.MEMORY_DIRECTORY, memory.toString());
         settings.put(
