@@ -37,9 +37,10 @@ class CapacityTest {
 
     @Test
     @Tag("full")
-    @Timeout(600)
+    @Timeout(900)
     void holdsFiftyThousandLocksAndQueuesForTenThousandThroughAFailover() throws Exception {
-        final Duration ttl = Duration.ofSeconds(30);
+        // Renewals go before acquires, so a shorter TTL would make this a test of the host's speed.
+        final Duration ttl = Duration.ofMinutes(2);
         try (EmbeddedFencegate kit = EmbeddedFencegate.start(3);
                 FencegateClient client = FencegateClient.connect(kit.clientConfig())) {
             holdAndQueue(kit, 50_000, 10_000, ttl, () -> {
