@@ -40,7 +40,7 @@ class FlipsTest {
     void aRecoveryThatCutsBelowTheSyncedPositionIsFoundOut() throws ReflectiveOperationException {
         final PatchedClasses classes = new PatchedClasses(List.of(
                 Patch.before(CHAIN, "judgeEnd", "{ this.syncedPosition = 0L; }"),
-                Patch.body(CHAIN, "noteSynced", "{ }")));
+                Patch.body(CHAIN, "updateSyncedPosition", "{ }")));
         @SuppressWarnings("unchecked")
         final BiFunction<Integer, Long, List<String>> probe = (BiFunction<Integer, Long, List<String>>)
                 classes.loadClass(FlipsProbe.class.getName()).getConstructor().newInstance();
