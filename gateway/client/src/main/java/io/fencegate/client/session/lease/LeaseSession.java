@@ -204,12 +204,22 @@ public final class LeaseSession {
      * @return where to store the response, or null if it is a duplicate or belongs to no command
      */
     public LeaseAnswer due(final CommandKind kind, final long clientId, final long requestId) {
-        final LeaseCommand command = byRequestId.get(requestId);
-        final boolean isMatch = command != null
-                && command.clientId() == clientId
-                && (kind == null || command.kind() == kind)
-                && !command.isDone();
-        return isMatch ? command.answer() : null;
+        final LeaseCommand indexed = byRequestId.get(requestId);
+        if (indexed != null && awaits(indexed, kind, clientId)) {
+            return indexed.answer();
+        }
+        // Commands of different clients may share a request ID, and the index holds only one of them.
+        final boolean isIndexComplete = byRequestId.size() == size;
+        for (LeaseCommand command = oldest; command != null && !isIndexComplete; command = command.next) {
+            if (command.requestId() == requestId && awaits(command, kind, clientId)) {
+                return command.answer();
+            }
+        }
+        return null;
+    }
+
+    private static boolean awaits(final LeaseCommand command, final CommandKind kind, final long clientId) {
+        return command.clientId() == clientId && (kind == null || command.kind() == kind) && !command.isDone();
     }
 
     /** Returns the watch that an event belongs to, or null. */

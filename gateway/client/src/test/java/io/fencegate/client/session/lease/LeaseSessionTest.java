@@ -71,6 +71,18 @@ class LeaseSessionTest {
     }
 
     @Test
+    void twoClientsMayUseTheSameRequestId() {
+        final LeaseCommand first = acquire(REQUEST, -1);
+        final LeaseCommand second = LeaseCommand.describe(CLIENT + 1, REQUEST, "orders");
+        session.begin(second, seconds(1), LeaseCommand.NO_DEADLINE);
+        assertSame(first.answer(), session.due(null, CLIENT, REQUEST));
+        assertSame(second.answer(), session.due(null, CLIENT + 1, REQUEST));
+        session.forget(second);
+        assertSame(first.answer(), session.due(CommandKind.ACQUIRE, CLIENT, REQUEST));
+        assertNull(session.due(null, CLIENT + 1, REQUEST));
+    }
+
+    @Test
     void aCommandIsRepeatedAfterSilencesThatGrowAndAtOnceToANewLeader() {
         final LeaseCommand command = acquire(REQUEST, -1);
         assertTrue(sends(command, 0, 1));
