@@ -25,8 +25,14 @@ public final class Callbacks {
             new SynchronousQueue<>(),
             task -> daemon("fencegate-callback", task));
     private final Queue<Runnable> completions = new ArrayDeque<>();
+    private final ConcurrentCallbacks concurrent;
     private Object worker;
     private long startedNs;
+
+    /** {@code awaitMutex} returns once the loop's mutex has been free. */
+    Callbacks(final Runnable awaitMutex) {
+        concurrent = new ConcurrentCallbacks(pool, awaitMutex);
+    }
 
     static Thread daemon(final String name, final Runnable task) {
         final Thread thread = new Thread(task, name);
@@ -53,9 +59,9 @@ public final class Callbacks {
         }
     }
 
-    /** Runs a callback at once, on a thread that runs nothing else meanwhile. */
+    /** Runs a callback without waiting for any other, on a thread that runs nothing else meanwhile. */
     void execute(final Runnable callback) {
-        pool.execute(() -> runGuarded(callback));
+        concurrent.execute(callback);
     }
 
     /** Like {@link #execute}, but returns false if there is no memory for a thread. */
@@ -81,12 +87,12 @@ public final class Callbacks {
         }
     }
 
-    /** Replaces a blocked worker, and returns whether completions are waiting. */
+    /** Replaces a blocked worker, and returns whether callbacks or completions are waiting. */
     synchronized boolean supervise() {
         if (!completions.isEmpty() && System.nanoTime() - startedNs > STALL_NS) {
             startWorker();
         }
-        return !completions.isEmpty();
+        return concurrent.supervise() || !completions.isEmpty();
     }
 
     private void startWorker() {

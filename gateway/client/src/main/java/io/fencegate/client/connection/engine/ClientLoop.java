@@ -61,7 +61,7 @@ public final class ClientLoop {
     private final Semaphore pollers = new Semaphore(POLLERS_MAX);
     private final Supplier<Boolean> cycle = this::cycle;
     private final List<Task> tasks = new ArrayList<>();
-    private final Callbacks callbacks = new Callbacks();
+    private final Callbacks callbacks = new Callbacks(this::awaitMutex);
     private final ClientLog log = new ClientLog(callbacks);
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -217,6 +217,11 @@ public final class ClientLoop {
             mutex.unlock();
         }
         wake();
+    }
+
+    private void awaitMutex() {
+        mutex.lock();
+        mutex.unlock();
     }
 
     private Error noteError(final Error error) {

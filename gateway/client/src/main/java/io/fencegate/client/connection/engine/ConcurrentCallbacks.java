@@ -1,0 +1,80 @@
+package io.fencegate.client.connection.engine;
+
+import java.util.LinkedList;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs callbacks that may block, so that none has to wait for another. Thread-safe.
+ *
+ * <p>Workers start one at a time: each takes a callback, and starts the next worker if more are pending. Thousands of
+ * locks may be granted or lost in one duty cycle, and their callbacks then block on the loop's mutex. So with many
+ * workers running, a new one first waits for that mutex, which keeps a burst from costing a thread per callback.
+ */
+final class ConcurrentCallbacks {
+    static final int UNTHROTTLED_WORKERS_MAX = 64;
+
+    /** Linked, because an {@code ArrayDeque} loses its content if a full heap keeps it from growing. */
+    private final Queue<Runnable> pending = new LinkedList<>();
+
+    private final Runnable worker = this::work;
+    private final Executor pool;
+    private final Runnable awaitMutex;
+    private int workerCount;
+    private boolean isWorkerStarting;
+
+    ConcurrentCallbacks(final Executor pool, final Runnable awaitMutex) {
+        this.pool = pool;
+        this.awaitMutex = awaitMutex;
+    }
+
+    /** If this throws {@link OutOfMemoryError}, the callback will not run. */
+    synchronized void execute(final Runnable callback) {
+        startWorker();
+        pending.add(callback);
+    }
+
+    /** Starts a worker if callbacks are pending and there is memory for it. Returns whether any are pending. */
+    synchronized boolean supervise() {
+        if (pending.isEmpty()) {
+            return false;
+        }
+        try {
+            startWorker();
+        } catch (final OutOfMemoryError noThread) {
+            // The next duty cycle tries again.
+        }
+        return true;
+    }
+
+    private void startWorker() {
+        if (!isWorkerStarting) {
+            pool.execute(worker);
+            isWorkerStarting = true;
+            workerCount++;
+        }
+    }
+
+    private void work() {
+        if (isThrottled()) {
+            Callbacks.runGuarded(awaitMutex);
+        }
+        for (Runnable next = take(true); next != null; next = take(false)) {
+            Callbacks.runGuarded(next);
+            // An interrupt that one callback leaves must not reach the next.
+            Thread.interrupted();
+        }
+    }
+
+    private synchronized boolean isThrottled() {
+        return workerCount > UNTHROTTLED_WORKERS_MAX;
+    }
+
+    private synchronized Runnable take(final boolean isFirst) {
+        isWorkerStarting &= !isFirst;
+        final Runnable next = pending.poll();
+        workerCount -= next == null ? 1 : 0;
+        supervise();
+        return next;
+    }
+}
