@@ -85,7 +85,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
         final long realNs = System.nanoTime();
         final int workCount = connection.poll(realNs);
         if (logins.takeHopeless()) {
-            engine.session().giveUp();
+            engine.giveUp();
         }
         return workCount + engine.work(realNs);
     }
@@ -134,7 +134,7 @@ public final class SequencerLink implements SequencerTransport, AutoCloseable {
             }
             case LOST -> new LeaseLostException(machine.loss());
             case CANCELLED -> new WaitCancelledException(machine.resource());
-            case TIMED_OUT -> unreachable(machine.command());
+            case TIMED_OUT -> unreachable(machine.timedOutKind(), machine.resource(), true);
             default -> null;
         };
     }

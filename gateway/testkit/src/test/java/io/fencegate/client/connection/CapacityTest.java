@@ -2,6 +2,7 @@ package io.fencegate.client.connection;
 
 import static io.fencegate.client.connection.Background.bytes;
 import static io.fencegate.client.connection.Background.failureOf;
+import static io.fencegate.client.connection.Background.spawn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.client.FencegateClient;
 import io.fencegate.client.Receipt;
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.session.lease.HeldLease;
 import io.fencegate.testkit.EmbeddedFencegate;
 import io.fencegate.testsupport.Await;
@@ -17,7 +19,11 @@ import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +55,43 @@ class CapacityTest {
                 client.acquire("unrenewed", ttl, ttl);
                 kit.connect().mutex("unrenewed").acquireAsync().join().close();
             });
+        }
+    }
+
+    @Test
+    void thousandsOfLossListenersDoNotGetAThreadEach() throws Exception {
+        final int count = 3_000;
+        final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        final CountDownLatch lost = new CountDownLatch(count);
+        try (EmbeddedFencegate kit = EmbeddedFencegate.start();
+                FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=60s")) {
+            for (final HeldLock held : joinAll(acquireAll(gate, "held-", count, Duration.ofHours(1)))) {
+                held.onLost(loss -> {
+                    threads.add(Thread.currentThread());
+                    held.close();
+                    lost.countDown();
+                });
+            }
+        }
+        lost.await();
+        assertTrue(threads.size() < count / 2, "threads=" + threads.size());
+    }
+
+    @Test
+    void aTryLockTimesOutWhileItsHealWaitsForRoomDuringAnOutage() throws Exception {
+        try (EmbeddedFencegate kit = EmbeddedFencegate.start();
+                FencegateConnection gate = FencegateConnection.connect(kit.url() + "&timeout=5s&ttl=1h");
+                FencegateClient observer = FencegateClient.connect(kit.clientConfig())) {
+            final long token = observer.acquire("earlier", Duration.ofHours(1), Duration.ZERO)
+                    .token();
+            kit.stopGateway();
+            final Future<Boolean> attempt = spawn(gate.lock("healed")::tryLock);
+            Await.until(() -> attempt.isDone() || observer.describe("healed").isHeld());
+            kit.stopSequencer();
+            acquireAll(gate, "wait-", 200, Duration.ofHours(1));
+            kit.restartGateway(token + 1_000);
+
+            assertInstanceOf(FencegateException.class, failureOf(attempt));
         }
     }
 

@@ -62,7 +62,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
                 case ACQUIRE -> startAcquire(nowNs);
                 case ACQUIRING -> pollAcquire(nowNs);
                 case OPENING -> pollOpen(nowNs);
-                case HEALING -> lease.isBusy() ? step : onHealed(nowNs);
+                case HEALING -> pollHeal(nowNs);
                 case HELD -> isOver() ? Step.RELEASE : step;
                 case RELEASE -> startRelease(nowNs);
                 case RELEASING -> lease.isBusy() ? step : onReleaseEnded(nowNs);
@@ -178,6 +178,13 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
         dispose();
         lease.heal(granted, new Fence(refusal.fenceToken(), refusal.fenceClientId(), refusal.proof()), nowNs);
         return Step.HEALING;
+    }
+
+    private Step pollHeal(final long nowNs) {
+        if (lease.isBackPressured()) {
+            failIfTryIsOverdue(nowNs);
+        }
+        return lease.isBusy() ? step : onHealed(nowNs);
     }
 
     private Step onHealed(final long nowNs) {

@@ -52,6 +52,7 @@ public final class LeaseEngine {
     private long realNs;
     private long nowNs;
     private boolean isClosing;
+    private boolean isGivingUp;
 
     /** Creates an engine whose window is {@link LeaseSession#COMMANDS_MAX}. */
     public LeaseEngine(
@@ -82,6 +83,10 @@ public final class LeaseEngine {
         for (int count = scheduler.wakeDue(realNs); count > 0; count--) {
             workCount += scheduler.takeReady().work();
         }
+        if (isGivingUp) {
+            isGivingUp = false;
+            waiting.stream().flatMap(Set::stream).toList().forEach(LeaseMachine::giveUp);
+        }
         for (int priority = 0; priority < waiting.size(); priority++) {
             final Set<LeaseMachine> machines = waiting.get(priority);
             while (!machines.isEmpty() && session.unanswered() < window) {
@@ -92,6 +97,15 @@ public final class LeaseEngine {
             }
         }
         return workCount;
+    }
+
+    /**
+     * Makes the next {@link #work} time out every operation except renewals, because the sequencer refuses the login.
+     * That includes those that wait for room, which renewals might never give up.
+     */
+    public void giveUp() {
+        session.giveUp();
+        isGivingUp = true;
     }
 
     /** Sends the commands that are due, and returns the work count. */

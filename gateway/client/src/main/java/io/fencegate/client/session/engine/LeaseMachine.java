@@ -4,6 +4,7 @@ import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.Scheduler;
 import io.fencegate.client.session.heal.HealSession;
 import io.fencegate.client.session.lease.AcquireSession;
+import io.fencegate.client.session.lease.CommandKind;
 import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.client.session.lease.KeeperSession;
@@ -143,6 +144,15 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         }
     }
 
+    /** Times out an operation that waits for room. A kept lease ends only by its own clock or the sequencer's response. */
+    void giveUp() {
+        if (isBusy() && state != State.KEEPING) {
+            engine.session().forget(command());
+            end(State.TIMED_OUT);
+            listener.onProgress();
+        }
+    }
+
     /** Stops all calls to the listener. The commands in flight are left to the closing of the client. */
     public void detach() {
         listener = () -> {};
@@ -209,11 +219,13 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         }
         int workCount = 0;
         AcquireSession.State before;
+        LeaseCommand next;
         do {
             before = acquire.state();
-            begin(acquire.next(engine.nowNs()));
+            next = acquire.next(engine.nowNs());
+            begin(next);
             workCount += acquire.state() == before ? 0 : 1;
-        } while (acquire.state() != before && !acquire.isDone());
+        } while ((acquire.state() != before || next != null) && !acquire.isDone());
         if (acquire.isDone()) {
             engine.session().forget(acquire.acquire());
             grant = acquire.state() == AcquireSession.State.GRANTED ? acquire.grant() : null;
@@ -387,6 +399,17 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
             return heal.command();
         }
         return keeper != null ? keeper.renewal() : release;
+    }
+
+    /** Returns the kind of command that timed out, which may not have been started. */
+    public CommandKind timedOutKind() {
+        if (command() != null) {
+            return command().kind();
+        }
+        if (heal != null) {
+            return CommandKind.DESCRIBE;
+        }
+        return grant == null ? CommandKind.ACQUIRE : CommandKind.RELEASE;
     }
 
     /** Returns the response that decided an acquire, a heal or a release. */

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RequestIds;
 import io.fencegate.client.session.lease.CommandKind;
+import io.fencegate.client.session.lease.Fence;
 import io.fencegate.client.session.lease.KeeperNews;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.SequencerTransport;
+import io.fencegate.core.grant.LeaseEnd;
 import io.fencegate.core.grant.LeaseVerdict;
 import io.fencegate.core.grant.Token;
 import java.util.ArrayList;
@@ -115,6 +117,45 @@ class LeaseEngineTest {
         assertFalse(free.isBackPressured());
         assertEquals(64, transport.sent.size());
         assertEquals(count, queueAll(), "each is sent once to the new leader");
+    }
+
+    @Test
+    void aRefusedLoginAlsoEndsTheOperationsThatWaitForRoom() {
+        engine.window(1);
+        final LeaseMachine kept = keep("kept");
+        final LeaseMachine keptBehind = keep("kept-behind");
+        final LeaseMachine released = keep("released");
+        final LeaseMachine healed = keep("healed");
+        final LeaseMachine queued = acquire("queued");
+        cycle();
+        queueAll();
+        advance(TTL_MS / 3);
+        final LeaseMachine unsent = acquire("unsent");
+        released.release(released.grant(), nanos(nowMs));
+        healed.heal(healed.grant(), new Fence(Token.of(2, 1), 0, 0), nanos(nowMs));
+        cycle();
+
+        engine.giveUp();
+        cycle();
+
+        final List<LeaseMachine> ended = List.of(queued, unsent, released, healed);
+        ended.forEach(machine -> assertEquals(LeaseMachine.State.TIMED_OUT, machine.state(), machine.resource()));
+        assertEquals(
+                List.of(CommandKind.ACQUIRE, CommandKind.ACQUIRE, CommandKind.RELEASE, CommandKind.DESCRIBE),
+                ended.stream().map(LeaseMachine::timedOutKind).toList());
+        assertTrue(kept.isConfirmed(nanos(nowMs)) && keptBehind.isConfirmed(nanos(nowMs)));
+    }
+
+    @Test
+    void aCancelledAcquireThatIsResubmittedStillEndsWithinTheCallTimeout() {
+        final LeaseMachine machine = acquire("orders");
+        cycle();
+        machine.cancel();
+        cycle();
+        respond(command -> command.answer().onRefused(LeaseVerdict.REQUEST_TOO_OLD, 0, 0, LeaseEnd.UNKNOWN));
+        advance(10_000 + STEP_MS);
+
+        assertEquals(LeaseMachine.State.TIMED_OUT, machine.state());
     }
 
     private int queueAll() {
