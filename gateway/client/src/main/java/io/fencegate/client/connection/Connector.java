@@ -55,7 +55,7 @@ final class Connector implements ClientSource {
     @Override
     public FencegateClient connect() {
         final long beganNs = System.nanoTime();
-        // The first attempt ends by the client's own timeout, whose exception says more.
+        // The first attempt ends by the client's own timeout, whose exception is more specific.
         long limitNs = Long.MAX_VALUE;
         while (true) {
             try {

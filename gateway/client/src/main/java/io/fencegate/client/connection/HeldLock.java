@@ -90,8 +90,8 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Deletes the resource, with the guarantees and exceptions of {@link #write}. Reads find nothing until the next write.
-     * After the release, the gateway may reclaim the resource's place in its table.
+     * Deletes the resource, with the guarantees and exceptions of {@link #write}. Reads find nothing until the next
+     * write. After the release, the gateway may reclaim the resource's entry in its fence table.
      *
      * @return the deletion's sequence and journal position
      */

@@ -19,7 +19,7 @@ public final class LeaderElection {
 
     /** A running {@link #observe} call. */
     public interface Observation extends AutoCloseable {
-        /** Stops observing. A callback that has begun runs to its end. */
+        /** Stops observing. A callback that has started runs to its end. */
         @Override
         void close();
     }
@@ -92,7 +92,7 @@ public final class LeaderElection {
     }
 
     /**
-     * Asks the sequencer for the current leader.
+     * Queries the sequencer for the current leader.
      *
      * @return the leader, or empty if there is none
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond in time

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class Participants {
     private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Code that runs on one thread. {@code stop} asks it to end, and does not wait. */
+    /** Code that runs on one thread. {@code stop} signals it to end, and does not wait. */
     record Participant(Thread thread, Runnable stop, CompletableFuture<Void> stopped) {
         Participant(final Thread thread, final Runnable stop) {
             this(thread, stop, new CompletableFuture<>());

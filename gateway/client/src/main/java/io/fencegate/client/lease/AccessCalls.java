@@ -45,7 +45,7 @@ public final class AccessCalls {
         throw new LeaseRefusedException(LeaseVerdict.ACCESS_CHANGED, "", 0);
     }
 
-    /** All pages, or null where they are of different revisions. */
+    /** Reads all pages, and returns null if the rules changed between two of them. */
     private AccessRules tryRules() {
         final List<AccessRule> rules = new ArrayList<>();
         long revision = -1;

@@ -36,16 +36,16 @@ public final class LeaseCalls implements AutoCloseable {
     private final long clientId;
 
     /**
-     * Internal: the sequencer's address and the caller's identity.
+     * Internal: the connection settings, which are the sequencer's address and the caller's identity.
      *
      * @param clientId the holder's client ID
      * @param ingressEndpoints the sequencer nodes
      * @param egressChannel the response channel
      * @param login the credentials
      * @param thread detects concurrent use
-     * @param chance random bits
+     * @param chance the random seed of request IDs and jitter
      * @param renewed receives each renewed grant, whose seal may have changed
-     * @param label under which operators see the client; may be empty
+     * @param label the name under which operators see the client; may be empty
      */
     public record Place(
             long clientId,
@@ -57,14 +57,14 @@ public final class LeaseCalls implements AutoCloseable {
             Consumer<Grant> renewed,
             String label) {
         /**
-         * A place for a client without a label.
+         * Creates the settings of a client without a label.
          *
          * @param clientId the holder's client ID
          * @param ingressEndpoints the sequencer nodes
          * @param egressChannel the response channel
          * @param login the credentials
          * @param thread detects concurrent use
-         * @param chance random bits
+         * @param chance the random seed of request IDs and jitter
          * @param renewed receives each renewed grant, whose seal may have changed
          */
         public Place(

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.agrona.LangUtil;
 
 /**
- * What the polling API adds to the {@link LeaseEngine}: the limits on its handles, its watches, the exceptions of its
- * listeners, and the clean-up when it closes.
+ * The polling API's layer on the {@link LeaseEngine}. It limits the number of handles, runs watches, defers the
+ * exceptions of listeners, and cleans up when the client closes.
  *
  * <p>Used on the client's thread.
  */

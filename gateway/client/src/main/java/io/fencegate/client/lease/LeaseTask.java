@@ -3,7 +3,7 @@ package io.fencegate.client.lease;
 /** A handle of the polling API. Its operation advances whenever the client is polled. */
 interface LeaseTask {
     /**
-     * Advances the operation once. Nothing calls it, but the handles have released it as a public method.
+     * Advances the operation once. The client does not call it; it remains because it is released API.
      *
      * @param realNs ignored
      * @param nowNs ignored

@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits within blocking calls to the sequencer, and decides what an interrupt does to each. The interrupt flag is always
- * preserved. Every command has its own deadline, which bounds these waits.
+ * Waits within blocking calls to the sequencer, and decides what an interrupt does to each. The interrupt flag is
+ * always preserved. Every command has its own deadline, which bounds these waits.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 final class LeaseWaits {
     private static final int CLOSE_ATTEMPTS = 3;

@@ -5,7 +5,7 @@ import io.fencegate.client.session.engine.LeaseMachine;
 
 /**
  * An acquire in progress. It advances as the client is polled, and survives reconnects, leader changes and sequencer
- * restarts. The client keeps its place in the queue.
+ * restarts without losing its queue position.
  *
  * <p>Not thread-safe: use it on its client's thread.
  */

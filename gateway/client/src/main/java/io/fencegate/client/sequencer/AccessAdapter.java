@@ -9,11 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/**
- * Decodes what the sequencer says of who may do what inward, and passes over what it cannot read.
- *
- * <p>The client's thread.
- */
+/** Decodes the sequencer's responses about access rules, and ignores malformed ones. Used on the client's thread. */
 final class AccessAdapter {
     private static final int NAMES = 2;
 

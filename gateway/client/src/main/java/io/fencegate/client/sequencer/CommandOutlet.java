@@ -2,20 +2,13 @@ package io.fencegate.client.sequencer;
 
 import org.agrona.DirectBuffer;
 
-/**
- * Where encoded commands go.
- *
- * <p>The client's thread.
- */
+/** The sink for encoded commands. Used on the client's thread. */
 @FunctionalInterface
 public interface CommandOutlet {
     /**
-     * Sends a message.
+     * Sends a message. The buffer may be reused when this returns.
      *
-     * @param buffer holding it; free again when this returns
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return a positive position, or a negative code as of a publication
+     * @return a positive position, or one of the negative codes of an Aeron publication
      */
     long offer(DirectBuffer buffer, int offset, int length);
 }

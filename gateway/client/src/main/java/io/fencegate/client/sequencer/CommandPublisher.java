@@ -24,11 +24,7 @@ import io.fencegate.codecs.wire.WatchEncoder;
 import io.fencegate.core.grant.ResourceName;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Encodes commands to the sequencer outward: the same command to the same bytes, as often as it takes.
- *
- * <p>The client's thread.
- */
+/** Encodes commands for the sequencer. Each repeat of a command has the same bytes. Used on the client's thread. */
 public final class CommandPublisher {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
@@ -51,13 +47,7 @@ public final class CommandPublisher {
     private final DescribeLimitsEncoder describeLimits = new DescribeLimitsEncoder();
     private final ChangeLimitsEncoder changeLimits = new ChangeLimitsEncoder();
 
-    /**
-     * Sends a command.
-     *
-     * @param command with valid names
-     * @param outlet to the sequencer
-     * @return true if it is under way, false if it could not be sent now
-     */
+    /** Sends a command, whose names must be valid. Returns false if the sink did not accept it. */
     public boolean send(final LeaseCommand command, final CommandOutlet outlet) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
         SchemaHistory.WIRE.stamp(buffer);

@@ -37,10 +37,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Decodes the sequencer's answers inward. What it cannot read, and what answers no command that is under way, it passes
- * over: a command without an answer is repeated.
+ * Decodes the sequencer's responses. It ignores malformed ones and those for no command in flight; a command without a
+ * response is repeated.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 public final class EgressAdapter {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -65,11 +65,7 @@ public final class EgressAdapter {
     private final WatchAdapter watches;
     private final AccessAdapter access;
 
-    /**
-     * An adapter for the answers to one session's commands.
-     *
-     * @param session that is told
-     */
+    /** Creates an adapter that stores responses in the commands of a session. */
     public EgressAdapter(final LeaseSession session) {
         this.session = session;
         this.watches = new WatchAdapter(session, bounds, identities);
@@ -80,13 +76,7 @@ public final class EgressAdapter {
         session.onNewEpoch();
     }
 
-    /**
-     * Takes in one message of the sequencer.
-     *
-     * @param buffer holding it, borrowed
-     * @param offset of its first byte
-     * @param length in bytes
-     */
+    /** Decodes one message. It keeps no reference to the bytes. */
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;
@@ -128,7 +118,7 @@ public final class EgressAdapter {
             case UnwatchedDecoder.TEMPLATE_ID -> watches.onUnwatched(body, blockLength, header.version());
             case AccessDecoder.TEMPLATE_ID -> access.onAccess(body, blockLength, header.version());
             default -> {
-                // An answer of a later version: the command that it belongs to is repeated, and times out.
+                // A response of a later protocol version. Its command is repeated, and times out.
             }
         }
     }

@@ -8,22 +8,18 @@ import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Where the sequencer answers this client. Its nodes look up no names for clients but localhost, so that any other name of this
- * machine is looked up here, anew for each connection: on a thread of its own, since a name server may take long.
+ * The channel on which the sequencer responds to this client. Sequencer nodes resolve no client host name except
+ * localhost, so this class resolves any other name, again for each connection. It does so on a separate thread, because
+ * DNS may be slow.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 final class EgressChannel {
     private final String channel;
     private final String host;
     private CompletableFuture<String> withAddress;
 
-    /**
-     * Nothing is looked up yet.
-     *
-     * @param channel as Aeron writes it
-     * @throws IllegalArgumentException if it is malformed
-     */
+    /** Parses an Aeron channel URI, and throws {@link IllegalArgumentException} if it is malformed. */
     EgressChannel(final String channel) {
         this.channel = channel;
         final String endpoint = ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME);
@@ -33,7 +29,9 @@ final class EgressChannel {
                 : endpoint.substring(0, end);
     }
 
-    /** The channel with an address in the place of its name. @return null while that is looked up; with the name if nobody knows it */
+    /**
+     * Returns the channel with its host resolved, null during the lookup, or the original channel if the lookup failed.
+     */
     String poll() {
         if (host == null) {
             return channel;
@@ -48,7 +46,7 @@ final class EgressChannel {
         return withAddress.getNow(null);
     }
 
-    /** That address was of no use: the next one is looked up anew. */
+    /** Discards the address, so that the next {@link #poll()} resolves the host again. */
     void forget() {
         withAddress = null;
     }
@@ -64,7 +62,7 @@ final class EgressChannel {
                     text + uri.get(CommonContext.ENDPOINT_PARAM_NAME).substring(host.length()));
             return uri.toString();
         } catch (final UnknownHostException | RuntimeException unknown) {
-            // Whoever connects hears of it.
+            // The connection attempt reports the failure.
             return channel;
         }
     }

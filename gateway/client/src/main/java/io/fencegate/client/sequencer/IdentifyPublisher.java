@@ -15,12 +15,7 @@ public final class IdentifyPublisher {
     private final int length;
     private long sentEpoch;
 
-    /**
-     * Encodes the message.
-     *
-     * @param clientId the client's ID
-     * @param label a valid label, which may be empty
-     */
+    /** Encodes the message. The label must be valid, and may be empty. */
     public IdentifyPublisher(final long clientId, final String label) {
         length = WireLimits.HEADER_LENGTH
                 + new IdentifyEncoder()
@@ -32,13 +27,7 @@ public final class IdentifyPublisher {
         SchemaHistory.WIRE.stamp(message);
     }
 
-    /**
-     * Sends the message unless it was sent in this epoch.
-     *
-     * @param epoch of the connection and its leader, from 1
-     * @param outlet to the sequencer
-     * @return whether commands may follow
-     */
+    /** Sends the message unless it was sent in this epoch, and returns whether commands may follow. */
     public boolean ensureSent(final long epoch, final CommandOutlet outlet) {
         if (sentEpoch != epoch && outlet.offer(message, 0, length) > 0) {
             sentEpoch = epoch;

@@ -6,9 +6,9 @@ import io.fencegate.core.access.Principal;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Keeps the {@code HolderIdentity} messages that precede a response. It ignores invalid ones. The client's thread. */
+/** Keeps the valid {@code HolderIdentity} messages that precede a response. Used on the client's thread. */
 final class IdentityAdapter {
-    /** More than a page has leases. Only identities whose responses were dropped can add up to this. */
+    /** More than the leases on a page. Only identities whose responses were dropped can add up to this. */
     private static final int IDENTITIES_MAX = 256;
 
     private final HolderIdentityDecoder decoder = new HolderIdentityDecoder();
@@ -36,7 +36,7 @@ final class IdentityAdapter {
         return byHolder.getOrDefault(holder, HolderIdentity.UNKNOWN);
     }
 
-    /** The response has been handled. */
+    /** Called after each response. */
     void clear() {
         byHolder.clear();
     }

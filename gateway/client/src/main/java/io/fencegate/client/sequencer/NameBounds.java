@@ -4,16 +4,12 @@ import io.fencegate.codecs.wire.GroupSizeEncodingDecoder;
 import io.fencegate.codecs.wire.NameEncodingDecoder;
 import org.agrona.DirectBuffer;
 
-/**
- * Checks that the names in a message lie within it, before they are read.
- *
- * <p>The client's thread.
- */
+/** Checks that the names in a message lie within it, before they are read. Used on the client's thread. */
 final class NameBounds {
     private final GroupSizeEncodingDecoder groupSize = new GroupSizeEncodingDecoder();
     private final NameEncodingDecoder nameLength = new NameEncodingDecoder();
 
-    /** Whether the one name behind the block lies within the body. */
+    /** Whether the one name after the block lies within the body. */
     boolean hasWholeName(final DirectBuffer body, final int blockLength) {
         final int start = blockLength + NameEncodingDecoder.varDataEncodingOffset();
         if (start > body.capacity()) {
@@ -28,7 +24,7 @@ final class NameBounds {
         return behindNames(body, blockLength, names) <= body.capacity();
     }
 
-    /** Whether a page's group, every name in it, and the names behind it lie within the body. */
+    /** Whether a page's group, every name in it, and the names after it lie within the body. */
     boolean hasWholePage(
             final DirectBuffer body,
             final int blockLength,
@@ -48,7 +44,7 @@ final class NameBounds {
         return isWhole && behindNames(body, position, namesBehind) <= body.capacity();
     }
 
-    /** Where names end; beyond the body where they are not whole. */
+    /** Returns the offset after the names, which is past the end of the body if they are truncated. */
     private int behindNames(final DirectBuffer body, final int offset, final int names) {
         int position = offset;
         for (int i = 0; i < names && position <= body.capacity(); i++) {

@@ -19,18 +19,18 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps a connection to the sequencer's leader: follows a new leader, and connects anew, after a pause that grows, where
- * the cluster has closed the session, or Aeron its client. AeronCluster itself never does the latter: once it is closed,
- * it stays so. Nothing blocks but Aeron's own change of the leader's publication, which waits for the media driver, and
- * the slow step of a login, once.
+ * Maintains a session with the sequencer's leader. It follows leader changes, and reconnects with backoff when the
+ * cluster closes the session or the Aeron client closes, which {@link AeronCluster} never does by itself. Only two
+ * steps block: Aeron's switch to a new leader's publication, which waits for the media driver, and the key derivation
+ * of the first login.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Leases, waits and watches outlive a session: better to ask the nodes than to wait long for a new leader's word. */
+    /** Leases, waits and watches outlive a session, so reconnecting is better than a long wait for a new leader. */
     private static final long NEW_LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final Supplier<Aeron> aeron;
@@ -51,15 +51,15 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
     private boolean isOfferLost;
 
     /**
-     * A connection that is begun by the first poll.
+     * Creates an instance that connects at its first poll.
      *
-     * @param aeron gives a live client of the media driver, or null if there is none now
-     * @param ingressEndpoints of the sequencer's nodes
-     * @param egressChannel on which the sequencer answers
-     * @param logins logs in
-     * @param connectTimer how long an attempt to connect lasts, in the time of the polls
-     * @param backoff the pauses before a connection is begun anew
-     * @param adapter that takes in the answers
+     * @param aeron supplies a live Aeron client, or null while there is none
+     * @param ingressEndpoints the sequencer nodes
+     * @param egressChannel the response channel
+     * @param logins supplies the credentials
+     * @param connectTimer the timeout of a connection attempt
+     * @param backoff the delays between connection attempts
+     * @param adapter decodes the responses
      */
     public SequencerConnection(
             final Supplier<Aeron> aeron,
@@ -78,12 +78,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         this.adapter = adapter;
     }
 
-    /**
-     * Takes in answers, keeps the session alive, connects where there is no connection.
-     *
-     * @param nowNs a monotonic clock's time
-     * @return work done
-     */
+    /** Receives responses and sends keep-alives, or connects. Takes the monotonic clock, and returns the work count. */
     public int poll(final long nowNs) {
         try {
             return cluster != null ? pollCluster(nowNs) : pollConnect(nowNs);
@@ -99,7 +94,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         }
     }
 
-    /** The cluster itself has no room, not even to say so otherwise. */
+    /** Aeron Cluster reports its session limit only in the text of an exception. */
     private static boolean isSessionLimit(final RuntimeException ex) {
         return String.valueOf(ex.getMessage()).contains(ConsensusModule.Configuration.SESSION_LIMIT_MSG);
     }
@@ -175,11 +170,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         adapter.onNewEpoch();
     }
 
-    /**
-     * Ends the connection, where it seems to lead nowhere: a later poll begins another.
-     *
-     * @param nowNs the time of the polls
-     */
+    /** Closes the session, which a later poll replaces after the backoff. Takes the monotonic clock. */
     public void drop(final long nowNs) {
         close();
         egressChannel.forget();
@@ -203,21 +194,17 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         return result;
     }
 
-    /**
-     * Counts connections and leaders: when it changes, whatever is unanswered should be sent again.
-     *
-     * @return 0 before the first connection
-     */
+    /** Returns the number of sessions and leader changes so far. When it changes, pending commands must be resent. */
     public long epoch() {
         return epoch;
     }
 
-    /** Whether there is a session with the cluster. @return true if so */
+    /** Whether there is a session with the cluster. */
     public boolean isConnected() {
         return cluster != null;
     }
 
-    /** What went wrong last. @return null if nothing did */
+    /** Returns the latest error, or null. */
     public Throwable lastError() {
         return lastError;
     }
@@ -231,7 +218,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         isOfferLost = false;
     }
 
-    /** What the cluster says, on the client's thread from inside a poll. */
+    /** Receives the cluster's messages, on the client's thread inside a poll. */
     private final class Egress implements EgressListener {
         @Override
         public void onMessage(

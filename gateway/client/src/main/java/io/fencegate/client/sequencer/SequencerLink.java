@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connects a client's {@link LeaseEngine} to the sequencer over Aeron, and explains its failures as exceptions. It
+ * Connects a client's {@link LeaseEngine} to the sequencer over Aeron, and turns its failures into exceptions. It
  * connects at first use.
  *
  * <p>Used on the client's thread.

@@ -13,11 +13,7 @@ import io.fencegate.core.grant.LeaseEventKind;
 import io.fencegate.core.grant.LeaseVerdict;
 import org.agrona.DirectBuffer;
 
-/**
- * Decodes what the sequencer says of watches inward, and passes over what it cannot read.
- *
- * <p>The client's thread.
- */
+/** Decodes the sequencer's messages about watches, and ignores malformed ones. Used on the client's thread. */
 final class WatchAdapter {
     private final WatchingDecoder watching = new WatchingDecoder();
     private final LeaseEventDecoder event = new LeaseEventDecoder();

@@ -1,10 +1,10 @@
 package io.fencegate.client.session;
 
 /**
- * When to try again what failed: after a pause that doubles with each failure up to a limit. Half of each pause is drawn
- * by lot, so that clients that lost the same peer do not come back at the same moment.
+ * Exponential backoff with a maximum. Half of each delay is random, so that clients that lost the same server do not
+ * all return at once.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class Backoff {
     private final long firstNs;
@@ -15,11 +15,11 @@ public final class Backoff {
     private boolean isPausing;
 
     /**
-     * A backoff without a failure: trying is allowed.
+     * Creates a backoff that allows an attempt at once.
      *
-     * @param firstNs longest pause after the first failure in nanoseconds, positive
-     * @param longestNs longest pause of all in nanoseconds, not below the first
-     * @param jitter draws half of each pause
+     * @param firstNs the longest delay after the first failure; positive
+     * @param longestNs the longest delay after any failure; at least {@code firstNs}
+     * @param jitter randomizes half of each delay
      */
     public Backoff(final long firstNs, final long longestNs, final Jitter jitter) {
         if (firstNs <= 0 || longestNs < firstNs) {
@@ -32,20 +32,20 @@ public final class Backoff {
         this.jitter = jitter;
     }
 
-    /** It failed: a pause begins. @param nowNs the time */
+    /** Starts the next delay. */
     public void onFailure(final long nowNs) {
         pauseNs = pauseNs == 0 ? firstNs : Math.min(longestNs, pauseNs > longestNs / 2 ? longestNs : pauseNs * 2);
         notBeforeNs = nowNs + pauseNs - jitter.draw(pauseNs / 2);
         isPausing = true;
     }
 
-    /** It succeeded: the next failure is the first one again. */
+    /** Ends the delay, and resets its length. */
     public void onSuccess() {
         pauseNs = 0;
         isPausing = false;
     }
 
-    /** Whether the pause is over. @param nowNs the time @return true if it may be tried (again) */
+    /** Returns whether the delay has passed. */
     public boolean mayTry(final long nowNs) {
         if (isPausing && nowNs - notBeforeNs >= 0) {
             isPausing = false;

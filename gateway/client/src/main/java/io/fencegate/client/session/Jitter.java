@@ -1,17 +1,8 @@
 package io.fencegate.client.session;
 
-/**
- * A port to chance, so that many clients do not act at the same moment.
- *
- * <p>One thread.
- */
+/** A source of random delays, which keep many clients from acting at the same moment. Used by one thread. */
 @FunctionalInterface
 public interface Jitter {
-    /**
-     * Draws a length of time.
-     *
-     * @param boundNs not negative
-     * @return from 0 to the bound, both included, in nanoseconds
-     */
+    /** Returns a random time from 0 to {@code boundNs} inclusive, in nanoseconds. The bound must not be negative. */
     long draw(long boundNs);
 }

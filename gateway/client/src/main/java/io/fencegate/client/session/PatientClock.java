@@ -3,34 +3,25 @@ package io.fencegate.client.session;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time as a patient caller feels it: the sum of the steps between looks at the real clock, each counted as at most a
- * second. A process that stood still for a minute (collected garbage, was stopped) has not waited a minute for its
- * answer, which may lie in its buffers already.
+ * A pause-tolerant clock for timeouts. It adds up the intervals between readings of the monotonic clock, and counts
+ * each as at most a second. A process that was paused for a minute thus does not time out a call whose response may
+ * already be in its buffers.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class PatientClock {
-    /** Longest step that counts in full, in nanoseconds. */
+    /** The longest interval that counts in full, in nanoseconds. */
     public static final long STEP_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
     private long realNs;
     private long timeNs;
 
-    /**
-     * A clock at time 0.
-     *
-     * @param realNs a monotonic clock's time now
-     */
+    /** Creates a clock at time 0. {@code realNs} is the current time of the monotonic clock. */
     public PatientClock(final long realNs) {
         this.realNs = realNs;
     }
 
-    /**
-     * Looks at the real clock.
-     *
-     * @param nowNs its time
-     * @return this clock's time in nanoseconds, never falling
-     */
+    /** Takes a reading of the monotonic clock, and returns this clock's time in nanoseconds, which never decreases. */
     public long advance(final long nowNs) {
         final long step = nowNs - realNs;
         realNs = nowNs;

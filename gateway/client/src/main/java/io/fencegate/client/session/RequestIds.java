@@ -1,23 +1,15 @@
 package io.fencegate.client.session;
 
-/**
- * Numbers for requests: from a random start, counting, never 0.
- *
- * <p>One thread.
- */
+/** Generates consecutive request IDs from a random start. Not thread-safe. */
 public final class RequestIds {
     private long last;
 
-    /**
-     * Numbers behind a start.
-     *
-     * @param start random, so that another process of the same holder does not give the same numbers
-     */
+    /** The IDs follow {@code start}, which must be random so that two processes of one holder use different IDs. */
     public RequestIds(final long start) {
         last = start;
     }
 
-    /** The next number. @return different from all before it, and not 0 */
+    /** Returns a new ID, which is never 0. */
     public long next() {
         last++;
         if (last == 0) {

@@ -1,11 +1,6 @@
 package io.fencegate.client.session;
 
-/**
- * When an attempt has waited long enough for its answer: each attempt waits twice as long as the one before, up to a
- * limit.
- *
- * <p>One thread.
- */
+/** The timeout of an attempt. It doubles with each retry, up to a maximum. Not thread-safe. */
 public final class RetryTimer {
     private final long firstNs;
     private final long longestNs;
@@ -14,10 +9,10 @@ public final class RetryTimer {
     private boolean wasLate;
 
     /**
-     * A timer that is not started.
+     * Creates a timer that is not running.
      *
-     * @param firstNs wait of the first attempt in nanoseconds, positive
-     * @param longestNs longest wait in nanoseconds, not below the first
+     * @param firstNs the timeout of the first attempt; positive
+     * @param longestNs the longest timeout; at least {@code firstNs}
      */
     public RetryTimer(final long firstNs, final long longestNs) {
         if (firstNs <= 0 || longestNs < firstNs) {
@@ -29,19 +24,19 @@ public final class RetryTimer {
         this.longestNs = longestNs;
     }
 
-    /** The first attempt begins. @param nowNs the time */
+    /** Starts the first attempt. */
     public void start(final long nowNs) {
         waitNs = firstNs;
         deadlineNs = nowNs + waitNs;
     }
 
-    /** The next attempt begins. @param nowNs the time */
+    /** Starts a retry, with twice the previous timeout. */
     public void again(final long nowNs) {
         waitNs = Math.min(longestNs, waitNs * 2);
         deadlineNs = nowNs + waitNs;
     }
 
-    /** An attempt of its own begins: it waits longer than the one before only if that was late. @param nowNs the time */
+    /** Starts a retry if {@link #isLate} has seen a timeout since the last response, and otherwise a first attempt. */
     public void next(final long nowNs) {
         if (wasLate) {
             again(nowNs);
@@ -50,18 +45,18 @@ public final class RetryTimer {
         }
     }
 
-    /** Whether this attempt is late, which the next one remembers. @param nowNs the time @return true from its deadline on */
+    /** Like {@link #isExpired}, but also records the timeout for {@link #next}. */
     public boolean isLate(final long nowNs) {
         wasLate |= isExpired(nowNs);
         return isExpired(nowNs);
     }
 
-    /** The answer came: whatever was late before is forgotten. */
+    /** Notes a response, which clears the recorded timeout. */
     public void onAnswered() {
         wasLate = false;
     }
 
-    /** Whether this attempt has waited long enough. @param nowNs the time @return true from its deadline on */
+    /** Returns whether the current attempt has timed out. */
     public boolean isExpired(final long nowNs) {
         return nowNs - deadlineNs >= 0;
     }

@@ -63,7 +63,10 @@ final class ExternalTenure extends Tenure {
         return Step.OPENING;
     }
 
-    /** A waiter whose lock is lost or passed by reclaims is left without a result, and so gets another tenure. */
+    /**
+     * If the lock is lost, or reclaims raised the floor above its token, the waiter gets no result and so another
+     * tenure.
+     */
     private Step pollOpen(final long nowNs) {
         if (waiter.isDone() || !isConfirmed()) {
             return startRelease();

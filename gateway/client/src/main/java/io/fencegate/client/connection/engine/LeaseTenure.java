@@ -15,7 +15,9 @@ import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.LeaseVerdict;
 import java.util.concurrent.TimeUnit;
 
-/** A {@link Tenure} whose lock is a lease from the sequencer. It gives the orders to a {@link LeaseMachine}. */
+/**
+ * A {@link Tenure} whose lock is a lease from the sequencer, which it acquires and keeps with a {@link LeaseMachine}.
+ */
 final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
     private static final long QUEUE_WAIT_MS = TimeUnit.HOURS.toMillis(24);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** How one lock object acquires its lock, and whom it tells of a loss. Thread-safe. */
+/** The acquire options and loss listeners of one lock object. Thread-safe. */
 public final class LockRequest {
     private final String name;
     private final Duration ttl;
@@ -27,7 +27,7 @@ public final class LockRequest {
         return this;
     }
 
-    /** Adds a callback for the loss of any tenure that began with this request. */
+    /** Adds a callback for the loss of any tenure that was acquired with this request. */
     public synchronized void onLost(final Consumer<? super LockLostException> listener) {
         final List<Consumer<? super LockLostException>> all = new ArrayList<>(lossListeners);
         all.add(listener);

@@ -94,7 +94,7 @@ final class LockSlot extends Scheduler.Entry implements Runnable {
         }
     }
 
-    /** Ends a wait for which no server has said whether the lock is free. */
+    /** Ends a wait for which no server has reported whether the lock is free. */
     void giveUp(final Waiter waiter) {
         waiter.outage = outage(tenure == null ? "sequencer" : tenure.awaitedServer());
         withdraw(waiter);

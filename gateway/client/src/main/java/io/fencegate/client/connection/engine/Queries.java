@@ -48,7 +48,7 @@ public final class Queries {
         return descriptions.ask(name);
     }
 
-    /** A caller that waits for a response. */
+    /** Returns the queue of reads for a resource's partition. */
     private Lane<LastRecord> readsOf(final String resource) {
         return loop.locked(() -> {
             loop.checkOpen();

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One holding of a lock under one token, from the request for it to its release. A subclass gets the lock from its
- * source and gives it back. This class has what the holder sees: its holds, its writer and its loss.
+ * One holding of a lock under one token, from the request for it to its release. A subclass acquires and releases the
+ * lock at its source. This class manages the holds, the writer and the reporting of a loss.
  *
  * <p>Public methods are thread-safe; the others need the loop's mutex.
  */

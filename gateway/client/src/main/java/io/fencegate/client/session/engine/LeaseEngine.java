@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the {@link LeaseMachine}s of one client over one {@link LeaseSession}. The polling API, the thread-safe API and
- * the simulator all drive this class. A duty cycle is: let the transport deliver responses, {@link #work}, {@link
- * #send}.
+ * the simulator all drive this class. In each duty cycle the transport delivers its responses, and then {@link #work}
+ * and {@link #send} run.
  *
  * <p>Only machines with a new response or a due timer run. A window limits the commands in flight, and a machine that
- * finds it full waits for its turn, renewals first.
+ * finds it full waits for room, renewals first.
  *
  * <p>{@code realNs} is the monotonic clock. Timeouts use a {@link PatientClock} derived from it. Not thread-safe.
  */

@@ -83,7 +83,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         work();
     }
 
-    /** Asks to end the acquire in progress. A grant can win the race. */
+    /** Requests cancellation of the acquire in progress. A grant can win the race. */
     public void cancel() {
         if (state != State.ACQUIRING || acquire != null && acquire.isCancelRequested()) {
             return;

@@ -13,7 +13,7 @@ public final class AcquireSession {
     public enum State {
         /** Awaiting the response, or waiting in the queue. */
         ACQUIRING,
-        /** Asking the sequencer to end the wait. */
+        /** Waiting for the sequencer to end the wait. */
         CANCELLING,
         /** Renewing a lease that was granted from the queue. */
         RENEWING,

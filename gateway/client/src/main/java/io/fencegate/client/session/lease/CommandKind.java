@@ -1,41 +1,37 @@
 package io.fencegate.client.session.lease;
 
-/**
- * What a command asks the sequencer for.
- *
- * <p>Immutable; any thread.
- */
+/** The types of command that a client sends to the sequencer. */
 public enum CommandKind {
-    /** The lease of a resource. */
+    /** Acquires a lease. */
     ACQUIRE,
-    /** More time for a lease. */
+    /** Extends a lease. */
     RENEW,
-    /** The end of a lease by its holder. */
+    /** Ends the caller's own lease. */
     RELEASE,
-    /** A page of the live leases. */
+    /** Lists a page of the live leases. */
     LIST,
-    /** The end of a wait. */
+    /** Ends the wait of a queued acquire. */
     CANCEL_WAIT,
-    /** The end of somebody's lease. */
+    /** Ends any holder's lease. */
     REVOKE,
-    /** That all tokens from now on be above one that another life of the sequencer issued. */
+    /** Makes all future tokens higher than a given one, such as a token from before the sequencer was rebuilt. */
     RAISE_FLOOR,
-    /** Who holds a resource. */
+    /** Returns the holder of a resource. */
     DESCRIBE,
-    /** To be told what happens to leases. */
+    /** Subscribes to lease events. */
     WATCH,
-    /** The end of a watch. */
+    /** Ends a watch. */
     UNWATCH,
-    /** Rights for a principal, or their end. */
+    /** Adds or removes a principal's rights. */
     CHANGE_ACCESS,
-    /** A page of the rules of who may do what. */
+    /** Lists a page of the access rules. */
     DESCRIBE_ACCESS,
-    /** Which keys of the seals are live. */
+    /** Lists the live seal keys. */
     DESCRIBE_KEYS,
-    /** Another set of live keys. */
+    /** Adds or retires a seal key. */
     CHANGE_KEY,
-    /** The limits of the lease table. */
+    /** Returns the limits of the lease table. */
     DESCRIBE_LIMITS,
-    /** Other limits of the lease table. */
+    /** Changes the limits of the lease table. */
     CHANGE_LIMITS
 }

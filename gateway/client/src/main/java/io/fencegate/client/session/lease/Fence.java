@@ -1,12 +1,10 @@
 package io.fencegate.client.session.lease;
 
 /**
- * The grant by which a gateway refused an open, and the gateway's proof that it opened it.
+ * The fence at which a gateway refused an open, with the gateway's proof of it. Immutable.
  *
- * <p>Immutable; any thread.
- *
- * @param token of that grant
- * @param clientId of that grant
- * @param proof the gateway's MAC, which opens nothing; 0 without a key
+ * @param token the token of the grant that raised the fence
+ * @param clientId the client ID of that grant
+ * @param proof the gateway's MAC, which cannot be used as a seal; 0 without a seal key
  */
 public record Fence(long token, long clientId, long proof) {}

@@ -1,19 +1,15 @@
 package io.fencegate.client.session.lease;
 
-/**
- * What there is to tell of a kept lease.
- *
- * <p>Immutable; any thread.
- */
+/** The events of a lease that is being renewed. */
 public enum KeeperNews {
-    /** Nothing. */
+    /** There is no event. */
     NONE,
-    /** The sequencer confirmed the lease, and by our clock it still runs. */
+    /** The sequencer confirmed the lease, and it has time left by the local clock. */
     RENEWED,
-    /** A third of the TTL is left, or less, since the last confirmed renewal. */
+    /** At most a third of the TTL is left since the last confirmed renewal. */
     DANGER,
     /** The TTL has passed since the last confirmed renewal was sent. */
     UNCONFIRMED,
-    /** The lease is lost, for good. */
+    /** The lease is lost. This is the last event. */
     LOST
 }

@@ -56,7 +56,7 @@ public final class LeaseAnswer {
             final long grantSeal,
             final long grantTtlMs,
             final long leftMs) {
-        end(answer);
+        complete(answer);
         token = grantToken;
         seal = grantSeal;
         ttlMs = grantTtlMs;
@@ -80,7 +80,7 @@ public final class LeaseAnswer {
 
     /** Stores {@code DENIED}: another client holds the lease. */
     public void onDenied(final long holderToken, final long holderId, final long leftMs) {
-        end(LeaseVerdict.DENIED);
+        complete(LeaseVerdict.DENIED);
         token = holderToken;
         holder = holderId;
         remainingMs = leftMs;
@@ -98,13 +98,13 @@ public final class LeaseAnswer {
 
     /** Stores {@code RELEASED} or {@code CANCELLED}. */
     public void onDone(final LeaseVerdict answer) {
-        end(answer);
+        complete(answer);
     }
 
     /** Stores any other refusal, with the current holder if there is one. */
     public void onRefused(
             final LeaseVerdict refusal, final long currentToken, final long currentHolder, final LeaseEnd leaseEnd) {
-        end(refusal);
+        complete(refusal);
         token = currentToken;
         holder = currentHolder;
         end = leaseEnd;
@@ -112,19 +112,19 @@ public final class LeaseAnswer {
 
     /** Stores a page of leases. {@code last} is the name after which the next page starts, or null if there is none. */
     public void onPage(final List<HeldLease> leases, final String last) {
-        end(null);
+        complete(null);
         ownDetails().page = leases;
         ownDetails().pageLast = last;
     }
 
     public void onDescribed(final LeaseState described) {
-        end(null);
+        complete(null);
         ownDetails().state = described;
     }
 
     /** Stores {@code REVOKED}, with the caller's new token and the lease that was ended. */
     public void onRevoked(final long freshToken, final long freshSeal, final LeaseState revoked) {
-        end(LeaseVerdict.REVOKED);
+        complete(LeaseVerdict.REVOKED);
         token = freshToken;
         seal = freshSeal;
         ownDetails().state = revoked;
@@ -132,29 +132,29 @@ public final class LeaseAnswer {
 
     /** Stores {@code FLOOR_RAISED} or {@code FLOOR_KEPT}, with the current term offset. */
     public void onFloor(final LeaseVerdict answer, final long offset) {
-        end(answer);
+        complete(answer);
         ownDetails().termOffset = offset;
     }
 
     public void onKeys(final LiveKeys live) {
-        end(null);
+        complete(null);
         ownDetails().keys = live;
     }
 
     public void onLimits(final SequencerLimits now) {
-        end(null);
+        complete(null);
         ownDetails().limits = now;
     }
 
     /** Stores the confirmation of a watch, with the number of lease events so far. */
     public void onWatching(final long events) {
-        end(null);
+        complete(null);
         ownDetails().revision = events;
     }
 
     /** Stores the revision of the access rules, and a page of them or the one that was changed. */
     public void onAccess(final long changes, final List<AccessRule> some, final boolean more) {
-        end(null);
+        complete(null);
         ownDetails().revision = changes;
         ownDetails().rules = some;
         ownDetails().hasMore = more;
@@ -166,7 +166,7 @@ public final class LeaseAnswer {
         place = 0;
     }
 
-    private void end(final LeaseVerdict answer) {
+    private void complete(final LeaseVerdict answer) {
         verdict = answer;
         isFinal = true;
         command.onChanged();

@@ -108,7 +108,7 @@ public final class LeaseCommand extends Scheduler.Entry {
         return new LeaseCommand(CommandKind.REVOKE, clientId, requestId, resource, token, 0, 0);
     }
 
-    /** Asks who holds a resource. */
+    /** Queries the holder of a resource. */
     public static LeaseCommand describe(final long clientId, final long requestId, final String resource) {
         return new LeaseCommand(CommandKind.DESCRIBE, clientId, requestId, resource);
     }
@@ -262,7 +262,7 @@ public final class LeaseCommand extends Scheduler.Entry {
         isForgotten = true;
     }
 
-    /** Sets whom the session wakes when this command is done or its queue position is reported. */
+    /** Sets the machine that the session wakes when this command is done or its queue position is reported. */
     public void owner(final Owner value) {
         owner = value;
     }

@@ -88,7 +88,7 @@ public final class LeaseSession {
         return size - queuedCount;
     }
 
-    /** Whether commands are due and wait for their turn to be sent. */
+    /** Whether commands are due but not sent yet. */
     public boolean hasBacklog() {
         return !toSend.isEmpty() || !toRepeat.isEmpty();
     }

@@ -1,19 +1,15 @@
 package io.fencegate.client.session.lease;
 
-/**
- * What there is to tell of a watch.
- *
- * <p>Immutable; any thread.
- */
+/** The notifications of a watch. */
 public enum WatchNews {
-    /** Nothing. */
+    /** There is no notification. */
     NONE,
-    /** Something happened to a lease. */
+    /** A lease event has arrived. */
     EVENT,
     /** Events may have been missed. */
     GAP,
-    /** The sequencer watches (again). */
+    /** The sequencer has confirmed the subscription, or its renewal. */
     WATCHING,
-    /** The sequencer refuses. */
+    /** The sequencer has refused the subscription. */
     REFUSED
 }

@@ -5,11 +5,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * One watch: sets it up again, with the same request, on each new connection, with each new leader, and where the
- * sequencer says that it dropped events; and tells where events may have been missed. It may say so where none were,
- * never the other way round: a new leader, and a new session, may begin with events that this watch was not told of.
+ * The state machine of one watch. It subscribes again, with the same request ID, after each new session or leader and
+ * after the sequencer has dropped events. It then reports a gap, even if no event was in fact missed.
  *
- * <p>One thread.
+ * <p>Not thread-safe.
  */
 public final class WatchSession {
     private final Queue<LeaseEvent> events = new ArrayDeque<>();
@@ -25,11 +24,7 @@ public final class WatchSession {
     private boolean wasWatching;
 
     /**
-     * A watch that is not set up yet.
-     *
-     * @param clientId that watches
-     * @param requestId its name
-     * @param prefix of the names, or empty
+     * Creates a watch that is not subscribed yet. The request ID identifies it, and an empty prefix matches all names.
      */
     public WatchSession(final long clientId, final long requestId, final String prefix) {
         this.clientId = clientId;
@@ -37,11 +32,7 @@ public final class WatchSession {
         this.prefix = prefix;
     }
 
-    /**
-     * The command that is to be begun now.
-     *
-     * @return null if none is due, or one is under way: that is sent again on a new connection by itself
-     */
+    /** Returns the subscription command to start now, or null if none is due or one is in flight. */
     public LeaseCommand next() {
         takeAnswer();
         if (refusal != null || watch != null || isWatching) {
@@ -51,7 +42,9 @@ public final class WatchSession {
         return watch;
     }
 
-    /** A new connection, a new leader, or the sequencer's word that it tells nothing more until it is asked again. */
+    /**
+     * Notes that the subscription has ended: the session or the leader has changed, or the sequencer dropped events.
+     */
     public void onDisturbed() {
         takeAnswer();
         isWatching = false;
@@ -73,17 +66,13 @@ public final class WatchSession {
         }
         wasWatching = true;
         isWatching = true;
-        // A sequencer that was rebuilt counts from the beginning again.
+        // A rebuilt sequencer restarts its revisions.
         revisionLast = answer.revision();
         revisionTold = answer.revision();
         news.add(WatchNews.WATCHING);
     }
 
-    /**
-     * Something happened.
-     *
-     * @param event of this watch; one that was told before is passed over
-     */
+    /** Queues an event of this watch, unless it is a duplicate. */
     public void onEvent(final LeaseEvent event) {
         takeAnswer();
         if (refusal == null && event.revision() > revisionLast) {
@@ -93,59 +82,58 @@ public final class WatchSession {
         }
     }
 
-    /** What there is to tell, one at a time. @return NONE if there is no more */
+    /** Removes and returns the next notification, or {@code NONE}. */
     public WatchNews news() {
         takeAnswer();
         final WatchNews next = news.poll();
         return next == null ? WatchNews.NONE : next;
     }
 
-    /** The event to tell, after the news of it. @return removed */
+    /** Removes and returns the event of an {@link WatchNews#EVENT} notification. */
     public LeaseEvent takeEvent() {
         return events.remove();
     }
 
-    /** Lease events so far, when the sequencer began to watch last. @return the count */
+    /** Returns the number of lease events before the latest subscription. */
     public long revision() {
         return revisionTold;
     }
 
-    /** Why the sequencer refuses. @return null as long as it does not */
+    /** Returns why the sequencer refused the watch, or null. */
     public LeaseVerdict refusal() {
         return refusal;
     }
 
-    /** Whether the sequencer watches, as far as is known. @return true if so */
+    /** Whether the subscription is confirmed, and not known to have ended. */
     public boolean isWatching() {
         return isWatching;
     }
 
-    /** Whether the sequencer may know of this watch. @return true once it was asked */
+    /** Whether a subscription was sent, so that the sequencer may have this watch. */
     public boolean isKnown() {
         return wasWatching || watch != null && watch.pace().isSent();
     }
 
-    /** The command that ends this watch. @param endId its requestId @return the command */
+    /** Returns the command that ends this watch, with the given request ID. */
     public LeaseCommand unwatch(final long endId) {
         return LeaseCommand.unwatch(endId, LeaseCommand.watch(clientId, requestId, prefix));
     }
 
-    /** The command under way. @return null if there is none */
+    /** Returns the command in flight, or null. */
     public LeaseCommand command() {
         return watch;
     }
 
-    /** The client that watches. @return 64 bits */
     public long clientId() {
         return clientId;
     }
 
-    /** Its name. @return the requestId of its command */
+    /** Returns the request ID, which identifies this watch. */
     public long requestId() {
         return requestId;
     }
 
-    /** What is watched. @return the prefix of the names; empty: all */
+    /** Returns the watched name prefix; empty for all names. */
     public String prefix() {
         return prefix;
     }
