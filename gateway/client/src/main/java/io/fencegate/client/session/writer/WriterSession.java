@@ -145,10 +145,10 @@ public final class WriterSession {
 
     private long onQueued(final SessionPort port) {
         final long sequence = sequenceNext++;
+        wake();
         if (window.unsent() == 1 && maySend(port)) {
             sendOne(port);
         }
-        wake();
         return sequence;
     }
 
@@ -255,7 +255,14 @@ public final class WriterSession {
         return isSent;
     }
 
-    private boolean isBackingOff() {
+    /** Catches up after duty cycles that skipped this writer. Its next response may arrive before the next one. */
+    void advanceTime(final long nowNs) {
+        if (nowNs - timeNs > 0) {
+            timeNs = nowNs;
+        }
+    }
+
+    boolean isBackingOff() {
         return backoff != null && !backoff.mayTry(timeNs);
     }
 
@@ -332,11 +339,11 @@ public final class WriterSession {
     }
 
     /** Shares the lost opens of an earlier writer with the same grant. */
-    void follow(final WriterSession earlier) {
-        lostOpens = earlier.lostOpens();
+    void inherit(final LostOpens earlier) {
+        lostOpens = earlier;
     }
 
-    private LostOpens lostOpens() {
+    LostOpens lostOpens() {
         if (lostOpens == null) {
             lostOpens = new LostOpens();
         }
@@ -344,8 +351,8 @@ public final class WriterSession {
     }
 
     /** Whether the gateway may still serve an open that this writer or a predecessor gave up. */
-    boolean hasLostOpens(final long nowNs) {
-        return lostOpens != null && !lostOpens.isOver(nowNs);
+    boolean hasLostOpens() {
+        return lostOpens != null && !lostOpens.isOver(timeNs);
     }
 
     private boolean isCausedByLostOpen(final Verdict refusal, final GatewayIdentity gateway) {
@@ -361,7 +368,7 @@ public final class WriterSession {
         forgetOpen();
         life.close();
         if (group != null) {
-            group.onClosed(this, wasActive, timeNs);
+            group.onClosed(this, wasActive);
         }
     }
 

@@ -3,7 +3,10 @@ package io.fencegate.client.session.writer;
 import io.fencegate.core.grant.Grant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -26,12 +29,19 @@ public final class WriterSessions {
     private final Queue<WriterSession> awaitingRoom = new ArrayDeque<>();
     private final Queue<WriterSession> awaitingOpen = new ArrayDeque<>();
 
-    /** Closed writers that stay in {@link #byToken} for the sake of their lost opens. */
-    private final Queue<WriterSession> lingering = new ArrayDeque<>();
+    /** The lost opens of closed writers, oldest first. The writers are not kept, because their windows are large. */
+    private final Map<GrantId, LostOpens> lostOpensOfClosed = new LinkedHashMap<>();
 
+    private long timeNs;
     private long sessionNumber = SessionPort.NONE;
     private int activeCount;
     private int closedInBusyQueue;
+
+    private record GrantId(String resource, long token) {
+        GrantId(final Grant grant) {
+            this(grant.resource(), grant.token());
+        }
+    }
 
     /**
      * Drives a writer until it is closed.
@@ -42,18 +52,33 @@ public final class WriterSessions {
      */
     public void add(final WriterSession writer, final long nowNs) {
         checkAlone(writer);
-        expireLingering(nowNs);
+        timeNs = nowNs;
+        inheritFromClosed(writer);
         final WriterSession newest = byToken.put(writer.grant().token(), writer);
         writer.nextWithToken = newest;
         for (WriterSession other = newest; other != null; other = other.nextWithToken) {
             if (hasSameResource(other, writer)) {
-                writer.follow(other);
+                writer.inherit(other.lostOpens());
                 break;
             }
         }
         writer.group = this;
         activeCount += writer.life().isActive() ? 1 : 0;
         wake(writer);
+    }
+
+    private void inheritFromClosed(final WriterSession writer) {
+        if (lostOpensOfClosed.isEmpty()) {
+            return;
+        }
+        final LostOpens inherited = lostOpensOfClosed.remove(new GrantId(writer.grant()));
+        if (inherited != null) {
+            writer.inherit(inherited);
+        }
+        final Iterator<LostOpens> oldest = lostOpensOfClosed.values().iterator();
+        while (oldest.hasNext() && oldest.next().isOver(timeNs)) {
+            oldest.remove();
+        }
     }
 
     /**
@@ -94,9 +119,10 @@ public final class WriterSessions {
 
     /** Runs one duty cycle, and returns the work count. */
     public int work(final long nowNs, final SessionPort port) {
+        timeNs = nowNs;
         if (port.number() != sessionNumber) {
-            sessionNumber = port.number();
             all().forEach(this::wake);
+            sessionNumber = port.number();
         }
         int workCount = sendWaiting(nowNs, port);
         for (int count = busy.size(); count > 0; count--) {
@@ -105,7 +131,6 @@ public final class WriterSessions {
             workCount += writer.work(nowNs, port);
             requeue(writer, port);
         }
-        expireLingering(nowNs);
         return port.number() == SessionPort.NONE && port.refusal() == null ? workCount : workCount + open(nowNs, port);
     }
 
@@ -126,10 +151,11 @@ public final class WriterSessions {
 
     private int open(final long nowNs, final SessionPort port) {
         int workCount = 0;
-        for (int count = 0; count < OPENS_PER_CYCLE && !awaitingOpen.isEmpty(); count++) {
+        for (int count = Math.min(OPENS_PER_CYCLE, awaitingOpen.size()); count > 0; count--) {
             final WriterSession writer = awaitingOpen.element();
             workCount += writer.work(nowNs, port);
-            if (writer.onlyNeedsOpen(port)) {
+            if (writer.onlyNeedsOpen(port) && !writer.isBackingOff()) {
+                // The session is full, so the others could not open either.
                 break;
             }
             awaitingOpen.remove().isInOpenQueue = false;
@@ -156,6 +182,7 @@ public final class WriterSessions {
 
     void wake(final WriterSession writer) {
         if (!writer.isInBusyQueue) {
+            writer.advanceTime(timeNs);
             writer.isInBusyQueue = true;
             busy.add(writer);
         }
@@ -169,29 +196,16 @@ public final class WriterSessions {
         activeCount--;
     }
 
-    void onClosed(final WriterSession writer, final boolean wasActive, final long nowNs) {
+    void onClosed(final WriterSession writer, final boolean wasActive) {
         activeCount -= wasActive ? 1 : 0;
-        if (writer.hasLostOpens(nowNs)) {
-            lingering.add(writer);
-        } else {
-            unlink(writer);
+        unlink(writer);
+        if (writer.hasLostOpens()) {
+            lostOpensOfClosed.put(new GrantId(writer.grant()), writer.lostOpens());
         }
         // An owner that polls only its own writers never runs work(), which would drop the closed ones.
         if (writer.isInBusyQueue && ++closedInBusyQueue > busy.size() / 2) {
             busy.removeIf(queued -> queued.life().state() == WriterState.CLOSED);
             closedInBusyQueue = 0;
-        }
-    }
-
-    /** Checks two writers, so that the queue shrinks faster than new writers can fill it. */
-    private void expireLingering(final long nowNs) {
-        for (int count = Math.min(2, lingering.size()); count > 0; count--) {
-            final WriterSession writer = lingering.remove();
-            if (writer.hasLostOpens(nowNs)) {
-                lingering.add(writer);
-            } else {
-                unlink(writer);
-            }
         }
     }
 
