@@ -2,6 +2,7 @@ package io.fencegate.client.gateway;
 
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.client.session.writer.WriterState;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -15,20 +16,22 @@ import org.agrona.collections.Int2ObjectHashMap;
 final class WriterRoutes {
     static final int NO_HANDLE = -1;
 
+    /** The number of the map's slots that a sweep may visit for each add since the last one. */
+    private static final int SWEEP_SLOTS_PER_ADD = 16;
+
     private final Int2ObjectHashMap<WriterSession> newestByHandle = new Int2ObjectHashMap<>();
     private final List<Route> superseded = new ArrayList<>();
 
-    /** Closed writers that still expect responses. */
-    private final List<Route> draining = new ArrayList<>();
+    private int addsSinceSweep;
 
     private record Route(int handle, WriterSession writer) {}
 
     void add(final int handle, final WriterSession writer) {
         superseded.removeIf(route -> route.writer().isOver());
-        for (int i = draining.size() - 1; i >= 0; i--) {
-            if (removeIfOver(draining.get(i).handle(), draining.get(i).writer())) {
-                draining.remove(i);
-            }
+        // Finds the closed writers that onClosed had to keep, or whose route it did not know.
+        if (++addsSinceSweep >= newestByHandle.capacity() / SWEEP_SLOTS_PER_ADD) {
+            addsSinceSweep = 0;
+            newestByHandle.values().removeIf(other -> other.life().state() == WriterState.CLOSED && other.isOver());
         }
         final WriterSession before = newestByHandle.put(handle, writer);
         if (before != null && before.grant().token() != writer.grant().token()) {
@@ -36,18 +39,11 @@ final class WriterRoutes {
         }
     }
 
-    /** Drops the route of a closed writer once it expects no more responses. */
+    /** Drops the route of a closed writer, unless it still expects responses. */
     void onClosed(final int handle, final WriterSession writer) {
-        if (!removeIfOver(handle, writer)) {
-            draining.add(new Route(handle, writer));
-        }
-    }
-
-    private boolean removeIfOver(final int handle, final WriterSession writer) {
         if (writer.isOver() && newestByHandle.get(handle) == writer) {
             newestByHandle.remove(handle);
         }
-        return writer.isOver();
     }
 
     /** Returns the writer, or null. */

@@ -60,6 +60,20 @@ class WriterRoutesTest {
         assertSame(older, routes.find(HANDLE, Token.of(1, 1)));
     }
 
+    @Test
+    void closedWritersAreDroppedEvenIfTheirCloseIsNotReported() {
+        for (int serial = 1; serial <= WRITERS; serial++) {
+            final WriterSession next = writer(serial);
+            routes.add(serial, next);
+            next.close();
+        }
+        routes.add(0, writer(WRITERS + 1));
+
+        for (int serial = 1; serial <= WRITERS; serial++) {
+            assertNull(routes.find(serial, Token.of(1, serial)), "serial=" + serial);
+        }
+    }
+
     private static WriterSession writer(final int serial) {
         return new WriterSession(
                 new Grant("orders", Token.of(1, serial), 11, 20_000, 0),
