@@ -101,6 +101,20 @@ class ResumingTest {
     }
 
     @Test
+    void aWriterThatWasNotPolledDuringAnOutageLearnsWhyTheSessionWasLost() {
+        awaitOpen();
+        final FencedWriter other = client.open(new Grant("other", SECOND, client.clientId(), 20_000, 0));
+        final Opened before = other.opened();
+        final Story otherStory = new Story();
+        gateway.endSessions();
+        Await.until(() -> other.poll(otherStory, 1) >= 0 && other.opened() != before);
+
+        pollUntil(() -> story.lines.contains("resumed"));
+
+        assertTrue(story.lossReason.contains("="), "reason=" + story.lossReason);
+    }
+
+    @Test
     void aGatewayWithAnotherJournalStopsTheWritersOnce() {
         goBack(43, 1);
         assertEquals(1, gateway.records());
@@ -247,6 +261,7 @@ class ResumingTest {
         private long offered;
         private long accepted;
         private long others;
+        private String lossReason;
 
         @Override
         public void onAccepted(final long sequence, final Verdict verdict, final long generation, final long position) {
@@ -285,6 +300,7 @@ class ResumingTest {
         @Override
         public void onConnectionLost(final String reason) {
             lines.add("lost");
+            lossReason = reason;
         }
 
         @Override

@@ -329,6 +329,7 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     private void onWelcome() {
+        session.inheritLossReason(lossReason);
         payloadLengthMax = session.payloadLengthMax();
         helloRefusal = null;
         helloRetry.onAnswered();

@@ -295,6 +295,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return pending > 0;
     }
 
+    /** Keeps why the previous session was lost, for the writers that notice the loss only in this one. */
+    void inheritLossReason(final String reason) {
+        lossReason = reason;
+    }
+
     boolean isNotLeading() {
         return state == GatewaySessionState.NOT_LEADING;
     }
@@ -319,7 +324,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return state == GatewaySessionState.LOST;
     }
 
-    /** {@return why the session was lost; empty if it was not} */
+    /** {@return why the session was lost; until then, the inherited reason, or an empty string} */
     @Override
     public String lossReason() {
         return lossReason;
