@@ -2,11 +2,7 @@ package io.fencegate.client;
 
 import org.agrona.concurrent.Agent;
 
-/**
- * Drives a client as a part of somebody's duty cycle.
- *
- * <p>The thread that runs the agent, which owns the client meanwhile.
- */
+/** Runs a client's duty cycle as an Agrona agent. The agent's thread owns the client. */
 final class ClientAgent implements Agent {
     private final FencegateClient client;
 

@@ -327,13 +327,13 @@ public record ClientConfig(
         return times.attemptTimeoutNs();
     }
 
-    /** Where the sequencer is, and who calls. */
+    /** Returns the sequencer's address and the client's identity. */
     LeaseCalls.Place place(final ClientThread thread, final Consumer<Grant> renewed) {
         final long chance = new SecureRandom().nextLong();
         return new LeaseCalls.Place(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed, label);
     }
 
-    /** The components, while some of them are being changed. */
+    /** A mutable copy of the settings, for the {@code with} methods. */
     private static final class Copy {
         private String aeronDirectoryName;
         private long clientId;

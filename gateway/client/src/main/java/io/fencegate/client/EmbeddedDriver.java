@@ -73,7 +73,7 @@ public final class EmbeddedDriver {
     /**
      * Starts a driver with the caller's settings.
      *
-     * @param context whose threading mode, cached epoch clock and idle strategies are replaced
+     * @param context the settings; its threading mode, cached epoch clock and idle strategies are replaced
      * @return the driver
      */
     public static MediaDriver launch(final MediaDriver.Context context) {

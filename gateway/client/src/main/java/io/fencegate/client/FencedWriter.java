@@ -194,9 +194,10 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
-     * Deletes the resource, with the guarantees and exceptions of {@link #write(byte[])}. A deletion is a record without a
-     * payload: reads find nothing after it, and a later write creates the resource again. Once no writer is open, the
-     * gateway may reclaim the resource's place in its table. Earlier records stay in the journal until retention removes them.
+     * Deletes the resource, with the guarantees and exceptions of {@link #write(byte[])}. A deletion is a record
+     * without a payload: reads find nothing after it, and a later write creates the resource again. Once no writer is
+     * open, the gateway may reclaim the resource's entry in its fence table. Earlier records stay in the journal until
+     * retention removes them.
      *
      * @return the deletion's sequence and journal position
      */

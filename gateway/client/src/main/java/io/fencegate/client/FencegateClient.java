@@ -387,7 +387,7 @@ public final class FencegateClient implements AutoCloseable {
     public int poll() {
         thread.enterAlone();
         try {
-            // Leases last: their listeners are the host's, and may throw.
+            // Leases come last, because they call the application's listeners, which may throw.
             return isClosed ? 0 : link.poll() + pollGateway() + pollLeases();
         } finally {
             thread.exit(true);
@@ -427,10 +427,11 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
-     * Internal: for callers that report outages. From this call on, polls connect to the sequencer, and to a gateway
-     * that was needed in vain, even if nothing waits for them.
+     * Internal: for callers that report outages. From this call on, polls keep connecting to the sequencer, and to a
+     * gateway that was needed but unreachable, even if no call waits for them.
      *
-     * @return {@code "sequencer"} or {@code "gateway"} while that server has no session with this client; otherwise null
+     * @return {@code "sequencer"} or {@code "gateway"} while that server has no session with this client; otherwise
+     *     null
      */
     public String unreachableServer() {
         if (leases != null && (isClosed || !leases.checkSession())) {

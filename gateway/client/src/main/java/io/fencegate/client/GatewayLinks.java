@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
- * A client's links to the gateways of all partitions. A name is routed once, when it is opened or read; a writer then keeps
- * its link. Links share nothing that waits, so one partition's failure delays no other.
+ * A client's links to the gateways of all partitions. A name is routed once, when it is opened or read; a writer then
+ * keeps its link. No link waits for another, so one partition's failure delays no other.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 final class GatewayLinks implements AutoCloseable {
     /** How often a blocking call polls the other partitions, whose sessions only need to stay alive. */

@@ -5,14 +5,13 @@ import io.fencegate.client.error.FencegateException;
 import io.fencegate.core.grant.Grant;
 
 /**
- * Opens a resource, and heals its lease where the gateway refuses the grant because of one from another life of the
- * sequencer. Each heal leads above the fence that was met, so that only grants which somebody opens meanwhile can lead to
- * another one; the number of heals is limited all the same.
+ * Opens a resource, and heals its lease if the fence comes from another incarnation of the sequencer. Each heal yields
+ * a token above that fence, so another heal is needed only if a newer grant is opened meanwhile.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 final class HealingOpen {
-    /** Heals within one call. */
+    /** The limit on heals in one call. */
     static final int HEALS_MAX = 3;
 
     private HealingOpen() {}
@@ -36,12 +35,12 @@ final class HealingOpen {
         }
     }
 
-    /** Nobody else knows the ticket of a healed lease: it would block the resource for its whole time. */
+    /** The caller never gets the healed lease's ticket, so the lease would block the resource until it expires. */
     private static void release(final FencegateClient client, final Grant healed, final Throwable unopened) {
         try {
             client.release(healed);
         } catch (final RuntimeException | Error unreleased) {
-            // Of a listener's, too: why the writer is not open is what counts.
+            // Also catches a listener's exception: the caller needs to know why the open failed.
             if (unreleased != unopened) {
                 unopened.addSuppressed(unreleased);
             }

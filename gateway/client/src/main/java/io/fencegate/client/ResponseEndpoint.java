@@ -11,7 +11,10 @@ import java.nio.channels.DatagramChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** A receive endpoint of an {@link EmbeddedDriver}: a datagram wakes the driver, and then the client thread that waits for it. */
+/**
+ * A receive endpoint of an {@link EmbeddedDriver}: a datagram wakes the driver, and then the client thread that waits
+ * for it.
+ */
 final class ResponseEndpoint extends ReceiveChannelEndpoint {
     private final LocalDriver driver;
     private DatagramChannel socket;

@@ -3,11 +3,7 @@ package io.fencegate.client.gateway;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
-/**
- * What a gateway can say, as plain values.
- *
- * <p>Called by the client's thread, from inside a poll of the answers.
- */
+/** Receives a gateway's decoded responses, on the client's thread and inside a poll. */
 interface GatewayAnswers {
     void onWelcome(long correlationId, long journalId, long generation, int payloadLengthMax, int answersPendingMax);
 
@@ -48,6 +44,6 @@ interface GatewayAnswers {
 
     void onRequestRefused(long correlationId, int templateId, Verdict verdict);
 
-    /** Bytes that are no answer of this protocol's version. */
+    /** Receives a description of a message that is not a valid response in this protocol version. */
     void onUnreadable(String facts);
 }

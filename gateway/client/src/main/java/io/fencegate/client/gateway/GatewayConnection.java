@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
- * The two streams of one session: answers in, and then requests out. Both are asked for without waiting for the media
- * driver.
+ * The two streams of one session: a subscription for responses, and then a publication for requests. Both are added
+ * asynchronously, without waiting for the media driver.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 public final class GatewayConnection implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 32;
@@ -59,7 +59,7 @@ public final class GatewayConnection implements AutoCloseable {
         driver.wake();
     }
 
-    /** The streams of a session; asks for them, and waits for nobody. */
+    /** Starts to add the streams of a session for writes and reads. */
     static GatewayConnection ofSession(
             final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> lost) {
         return new GatewayConnection(
@@ -67,13 +67,10 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /**
-     * The streams of a replay; asks for them, and waits for nobody.
+     * Starts to add the streams of a replay.
      *
-     * @param aeron client of the media driver
-     * @param gateway where it is
-     * @param handler of whole messages
-     * @param lost told, as {@code name=value}, why the connection is of no use any more
-     * @return the connection
+     * @param handler receives reassembled messages
+     * @param lost receives the reason, as {@code name=value}, when the connection becomes unusable
      */
     public static GatewayConnection ofReplay(
             final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> lost) {
@@ -81,11 +78,7 @@ public final class GatewayConnection implements AutoCloseable {
                 aeron, gateway, GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, handler, lost);
     }
 
-    /**
-     * Takes the streams as the media driver adds them. If it does not add one, the connection is lost.
-     *
-     * @return true once both are there
-     */
+    /** Returns whether the media driver has added both streams. If it refuses one, the connection is lost. */
     public boolean isAdded() {
         try {
             return requests != null || takeStreams();
@@ -113,12 +106,7 @@ public final class GatewayConnection implements AutoCloseable {
         return poll(FRAGMENT_LIMIT);
     }
 
-    /**
-     * Takes in answers, once the streams are there.
-     *
-     * @param limit of fragments
-     * @return fragments that were read
-     */
+    /** Receives up to {@code limit} fragments, and returns their number. Requires {@link #isAdded()}. */
     public int poll(final int limit) {
         if (login.flush(requests) && !gateway.isIpc()) {
             driver.onPublished();
@@ -135,21 +123,21 @@ public final class GatewayConnection implements AutoCloseable {
         return fragments;
     }
 
-    /** Where requests go. @return null before the streams are there */
+    /** Returns the publication for requests, or null until it is added. */
     public ExclusivePublication requests() {
         return requests;
     }
 
-    /** Longest payload of a write. @param welcomed that the gateway takes @return less if this client chose a short log */
+    /** Returns the gateway's payload limit, or less if the publication's term is too short for it. */
     int payloadLengthMax(final int welcomed) {
         return Math.min(welcomed, requests.maxMessageLength() - WireLimits.WRITE_FIXED_LENGTH);
     }
 
     /**
-     * Whether a request was sent. If none can be any more, the connection is lost.
+     * Checks the result of a publication's offer. Any failure but back pressure or a term rotation loses the
+     * connection.
      *
-     * @param position that Aeron's offer returned
-     * @return false if it was not, and may be offered again
+     * @return whether the request was sent
      */
     public boolean isSent(final long position) {
         if (position > 0) {
@@ -174,22 +162,21 @@ public final class GatewayConnection implements AutoCloseable {
         }
     }
 
-    /** Whether the gateway takes requests. @return false before it does, while this client logs in, and after */
+    /** Returns whether the publication is connected and no login is in progress. */
     public boolean canSend() {
         return requests.isConnected() && !login.isUnderWay();
     }
 
     /**
-     * The first request was refused: logs in, if that is what the gateway wants.
+     * Starts a login if the refusal of the first request calls for one.
      *
-     * @param refusal that was its answer
-     * @return whether it is to be sent again, as soon as the gateway takes requests
+     * @return whether to send the request again, once {@link #canSend()} is true
      */
     public boolean logsIn(final Verdict refusal) {
         return login.begin(refusal);
     }
 
-    /** Whether the gateway has ended the stream of answers that it had begun. @return true for good */
+    /** Returns whether the response stream has ended: its image is gone, or its subscription is closed. */
     public boolean isEnded() {
         if (answers.imageCount() > 0) {
             hadImage = true;
@@ -218,7 +205,7 @@ public final class GatewayConnection implements AutoCloseable {
         }
     }
 
-    /** The driver of a UDP connection that has had a response; otherwise null. */
+    /** Returns the driver of a UDP connection that has received a response; otherwise null. */
     DriverAccess watchedDriver() {
         return isWatched ? driver : null;
     }

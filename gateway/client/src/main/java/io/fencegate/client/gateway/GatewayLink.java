@@ -358,7 +358,8 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     /**
-     * Returns a new exception that says how the gateway's journal was replaced or restored, or null if it never was.
+     * Returns a new exception that describes how the gateway's journal was replaced or restored, or null if it never
+     * was.
      */
     GatewayWentBackException wentBack() {
         return wentBack == null
@@ -406,7 +407,7 @@ public final class GatewayLink implements AutoCloseable {
         return isFinal(helloRefusal) ? helloRefusal : null;
     }
 
-    /** Whether retrying cannot help. The callers are told, and a later call tries again. */
+    /** Whether retrying cannot help. The current calls fail, and a later call connects again. */
     private static boolean isFinal(final Verdict refusal) {
         return LeaderSearch.isFinal(refusal);
     }

@@ -21,9 +21,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Logs one connection in, where its gateway asks for that, and hands every other message on.
+ * Logs one connection in if its gateway requires that, and passes all other messages to the next handler.
  *
- * <p>The client's thread; allocates only while it logs in.
+ * <p>Used on the client's thread. It allocates only during a login.
  */
 final class GatewayLogin implements FragmentHandler {
     private static final int MESSAGE_LENGTH_MAX = 128;
@@ -44,7 +44,7 @@ final class GatewayLogin implements FragmentHandler {
         isServerAccepted = !login.isServerSignatureRequired();
     }
 
-    /** A request was refused; true if it may be sent again once this login is over. There is one try a connection. */
+    /** Starts a login after {@code LOGIN_REQUIRED}, once per connection. Returns whether it did. */
     boolean begin(final Verdict refusal) {
         if (refusal != Verdict.LOGIN_REQUIRED
                 || exchange != null
@@ -62,12 +62,12 @@ final class GatewayLogin implements FragmentHandler {
         return true;
     }
 
-    /** Whether requests must wait for the login's end. */
+    /** Whether requests must wait for the login to finish. */
     boolean isUnderWay() {
         return isUnderWay;
     }
 
-    /** Sends what is to be said, as soon as that gets through. Returns whether it sent anything. */
+    /** Offers the pending login message, if there is one. Returns whether it was sent. */
     boolean flush(final ExclusivePublication requests) {
         if (length > 0 && requests.offer(message, 0, length) > 0) {
             length = 0;
@@ -102,7 +102,9 @@ final class GatewayLogin implements FragmentHandler {
         }
     }
 
-    /** The gateway has not shown that it knows these credentials: ends the login as if it had said so itself. */
+    /**
+     * Fails the login with {@code WRONG_CREDENTIALS}, because the gateway has not proved that it knows the credentials.
+     */
     private void refuseServer(final Header frame) {
         isServerRefused = true;
         isUnderWay = true;
@@ -116,7 +118,7 @@ final class GatewayLogin implements FragmentHandler {
         next.onFragment(message, 0, WireLimits.HEADER_LENGTH + bodyLength, frame);
     }
 
-    /** A challenge that is none is answered too: with nothing, which the gateway refuses. */
+    /** A malformed challenge gets an empty proof, which the gateway refuses. */
     private void onChallenge(final DirectBuffer buffer, final int part, final int end) {
         final int begin = part + LoginChallengeDecoder.challengeHeaderLength();
         final byte[] challenge = new byte[Math.max(0, end - begin)];

@@ -10,22 +10,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where a gateway is, and as whom a client comes to it. A session uses response channels: the client subscribes to its
- * answers first, and its publication of requests names that subscription.
+ * A gateway's address, and the credentials for it. A session uses Aeron's response channels: the client subscribes to
+ * the responses first, and its publication of requests names that subscription.
  *
  * <pre>
- *            requests, stream 2001, response-correlation-id=I
- *   client -----------------------------------------------------> gateway
+ *           requests, stream 2001, response-correlation-id=I
+ *   client -----------------------------------------------------&gt; gateway
  *          &lt;-----------------------------------------------------
- *            answers, stream 2002, control-mode=response
+ *           responses, stream 2002, control-mode=response
  * </pre>
  *
- * A replay has a connection of its own, made in the same way by the streams 2003 and 2004. On either the client logs in, if
- * the gateway asks for that.
+ * <p>A replay has a connection of its own, on streams 2003 and 2004. The client logs in on each connection if the
+ * gateway requires that. The address of a replicated gateway lists its {@link #members()}, to which the client
+ * connects.
  *
- * <p>The place of a replicated gateway lists its {@link #members()}, and connections are made to those.
- *
- * <p>Immutable; any thread.
+ * <p>Immutable and thread-safe.
  */
 public final class GatewayPlace {
     private static final String TERM_LENGTH = "1m";
@@ -55,25 +54,18 @@ public final class GatewayPlace {
         isIpc = answers.startsWith(CommonContext.IPC_CHANNEL);
     }
 
-    /**
-     * A gateway to which the client does not say who it is.
-     *
-     * @param channel {@code aeron:ipc}, or {@code aeron:udp?endpoint=host:port|control=host:port}
-     * @return its place
-     * @throws IllegalArgumentException if it is neither
-     */
+    /** Returns the address of a gateway, without credentials. See {@link #of(String, Login)}. */
     public static GatewayPlace of(final String channel) {
         return of(channel, Login.NONE);
     }
 
     /**
-     * A gateway.
+     * Returns the address of a gateway.
      *
-     * @param channel {@code aeron:ipc}, or {@code aeron:udp?endpoint=host:port|control=host:port}, or the UDP
-     *     channels of a replicated gateway's members, separated by commas
-     * @param login as whom the client logs in
-     * @return its place
-     * @throws IllegalArgumentException if the channel is neither
+     * @param channel {@code aeron:ipc}, or {@code aeron:udp?endpoint=host:port|control=host:port}, or the UDP channels
+     *     of a replicated gateway's members, separated by commas
+     * @param login the client's credentials
+     * @throws IllegalArgumentException if the channel has none of these forms
      */
     public static GatewayPlace of(final String channel, final Login login) {
         // A comma may also be part of a parameter, as in tags=1,2.

@@ -3,23 +3,23 @@ package io.fencegate.client.gateway;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * The answer to a read. A client waits for one at a time.
+ * The response to a read. A client waits for one at a time.
  *
- * <p>Immutable but for the payload's bytes, which are a copy; any thread.
+ * <p>Immutable, except for the payload array, which is a copy.
  *
- * @param verdict FOUND, or the rule that refused
- * @param record where the last record stands, if one was found
- * @param payloadCrc CRC32C of the record's payload, as the gateway has it
- * @param payload the record's bytes, where one was found
+ * @param verdict {@code FOUND}, or the reason for the refusal
+ * @param record the last record's identity and position, or null if none was found
+ * @param payloadCrc the payload's CRC32C, as stored by the gateway
+ * @param payload the record's bytes, or null if none was found
  */
 public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, byte[] payload) {
     /**
-     * Where a record stands.
+     * A record's identity and position.
      *
-     * @param token under which it was written
-     * @param sequence of the write
-     * @param generation of the gateway that accepted it
-     * @param position in the journal
+     * @param token the fencing token
+     * @param sequence the write's sequence under its token
+     * @param generation the generation of the gateway that accepted it
+     * @param position the journal position
      */
     public record RecordPlace(long token, long sequence, long generation, long position) {}
 

@@ -1,19 +1,15 @@
 package io.fencegate.client.gateway;
 
-/**
- * Where a session with a gateway stands.
- *
- * <p>Immutable; any thread.
- */
+/** The state of a {@link GatewaySession}. */
 enum GatewaySessionState {
-    /** Its streams are not connected yet, or it logs in. */
+    /** The streams are not connected yet, or a login is in progress. */
     CONNECTING,
     /** The Hello was sent. */
     GREETING,
     /** A member of a replicated gateway has refused the Hello with RECOVERING. It may be repeated. */
     NOT_LEADING,
-    /** The gateway has welcomed the client. */
+    /** The Welcome has arrived, and requests may be sent. */
     ACTIVE,
-    /** It is over. */
+    /** The session has ended. This state is final. */
     LOST
 }

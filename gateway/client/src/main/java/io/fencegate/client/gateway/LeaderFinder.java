@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * Runs a {@link LeaderSearch} over sessions with the members of a replicated gateway, and hands over the first one that
- * is welcomed.
+ * Runs a {@link LeaderSearch} over sessions with the members of a replicated gateway, and returns the first session
+ * that becomes active.
  *
- * <p>The client's thread. Nothing blocks.
+ * <p>Used on the client's thread. Nothing blocks.
  */
 public final class LeaderFinder implements AutoCloseable {
     private final Supplier<Aeron> driver;
@@ -31,10 +31,8 @@ public final class LeaderFinder implements AutoCloseable {
      * Creates a finder without connections.
      *
      * @param driver supplies the Aeron client, or null while there is none
-     * @param gateway the members
-     * @param clientId of the caller
-     * @param label of the caller; empty sends none
-     * @param times the timeouts
+     * @param gateway the address that lists the members
+     * @param label the client's label; an empty one is not sent
      */
     public LeaderFinder(
             final Supplier<Aeron> driver,
@@ -57,8 +55,7 @@ public final class LeaderFinder implements AutoCloseable {
     /**
      * Starts or continues the search.
      *
-     * @param nowNs the time
-     * @param isConnected whether the caller is still connected to the last leader, which is then not asked
+     * @param isConnected whether the caller is still connected to the last leader, which the search then skips
      * @param isUrgent see {@link LeaderSearch#work}
      * @return the active session with the leader, which the caller must close, or null
      */
@@ -90,7 +87,7 @@ public final class LeaderFinder implements AutoCloseable {
         return members.get(leader);
     }
 
-    /** Returns whether a search is under way. */
+    /** Returns whether a search is in progress. */
     public boolean isSearching() {
         return search.isRunning();
     }
@@ -100,7 +97,7 @@ public final class LeaderFinder implements AutoCloseable {
         return search.majorityRefusal();
     }
 
-    /** Returns a sentence to append to the details of a timeout, or nothing if no search is under way. */
+    /** Returns a sentence to append to the details of a timeout; empty if no search is in progress. */
     public String report() {
         return search.isRunning() ? ". " + search.report() : "";
     }

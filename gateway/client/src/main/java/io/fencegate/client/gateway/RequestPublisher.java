@@ -25,10 +25,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes requests to a gateway outward. Every method returns what the publication's offer returned. Does not allocate
- * but for names.
+ * Encodes requests and offers them to a gateway. Every method returns the result of the publication's offer.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread. It allocates only to encode names and labels.
  */
 final class RequestPublisher {
     private static final int PAYLOAD_LENGTH_OFFSET =

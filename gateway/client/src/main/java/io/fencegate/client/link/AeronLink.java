@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * The client's link to its media driver: opened at first need, and opened anew where Aeron has ended it (the driver died
- * or was restarted, or this process stood still for longer than the driver waits), as soon as a driver is there again.
+ * The client's connection to its media driver. It connects at first use, and reconnects as soon as a driver is
+ * available if Aeron has closed the connection: the driver died or restarted, or this process paused past the driver's
+ * timeout.
  *
- * <p>It does not wait: Aeron's own connect waits for a driver's file and heartbeat, so it is called only where both are
- * there. A driver that was restarted in the same directory is noticed by its new file, long before the old one's
- * heartbeat counts as over.
+ * <p>Aeron's own connect waits for the driver's CnC file and heartbeat, so it is called only when both exist. A driver
+ * that restarts in the same directory is detected by its new file, long before the old heartbeat times out.
  *
- * <p>The client's thread; Aeron's conductor thread reports its errors here, and none of them stops the process.
+ * <p>Used on the client's thread. Aeron's conductor thread reports its errors here, and none of them stops the process.
  */
 public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -39,22 +39,18 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private volatile boolean hasConductorDied;
 
     /**
-     * A link that is not opened yet.
+     * Creates a link that connects at first use.
      *
-     * @param aeronDirectoryName directory of the media driver
-     * @param driverTimeoutNs how long a media driver that is not heard of counts as alive, in nanoseconds; three seconds at
-     *     least, for it gives a sign of life each second
+     * @param driverTimeoutNs how long a silent media driver counts as alive; raised to three seconds if shorter,
+     *     because a driver updates its heartbeat only once a second
      */
     public AeronLink(final String aeronDirectoryName, final long driverTimeoutNs) {
         this(aeronDirectoryName, driverTimeoutNs, new ClientThread());
     }
 
     /**
-     * A link whose memory stays mapped while a thread uses it.
-     *
-     * @param aeronDirectoryName directory of the media driver
-     * @param driverTimeoutNs how long a silent media driver counts as alive, in nanoseconds; three seconds at least
-     * @param thread that is entered around every use of a publication or subscription
+     * Creates a link whose buffers stay mapped while {@code thread} is entered. The caller must enter it around every
+     * use of a publication or subscription.
      */
     public AeronLink(final String aeronDirectoryName, final long driverTimeoutNs, final ClientThread thread) {
         this.thread = thread;
@@ -63,11 +59,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         this.lookedNs = System.nanoTime() - LOOK_INTERVAL_NS;
     }
 
-    /**
-     * A live client of the media driver.
-     *
-     * @return null if there is none now: what was wrong, {@link #lastError()} tells
-     */
+    /** Returns a live Aeron client, connecting if needed, or null with the cause in {@link #lastError()}. */
     @Override
     public Aeron get() {
         if (aeron != null && isLost()) {
@@ -79,11 +71,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         return aeron;
     }
 
-    /**
-     * Notices a lost or replaced driver, also where nobody asks for a client of it.
-     *
-     * @return work done
-     */
+    /** Disconnects from a lost or replaced driver without reconnecting, and returns the work count. */
     public int poll() {
         if (aeron == null || !isLost()) {
             return 0;
@@ -196,15 +184,13 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     /**
      * Waits for a live media driver.
      *
-     * @param timer of the wait
-     * @param timeoutNs longest wait in nanoseconds
-     * @throws NotReachableException if there is none
+     * @throws NotReachableException if there is none within the timeout
      */
     public void await(final CallTimer timer, final long timeoutNs) {
         timer.begin(timeoutNs);
         while (get() == null) {
             if (timer.isOver()) {
-                // Only now: a driver that is starting has not shared its files yet.
+                // Checked only after the timeout, because a starting driver has not shared its files yet.
                 requireAccess();
                 throw new NotReachableException(
                         "There is no live media driver: unreachable=mediaDriver directory=" + aeronDirectoryName
@@ -216,17 +202,17 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         }
     }
 
-    /** Whether there is a client of the media driver. @return true if so, whether or not it lives */
+    /** Returns whether there is an Aeron client, even if its driver has died. */
     public boolean isConnected() {
         return aeron != null;
     }
 
-    /** What went wrong last. @return null if nothing did */
+    /** Returns the last error, or null. */
     public Throwable lastError() {
         return lastError;
     }
 
-    /** Something went wrong. @param error that is kept until the next one */
+    /** Records an error for {@link #lastError()}. */
     public void onError(final Throwable error) {
         lastError = error;
     }

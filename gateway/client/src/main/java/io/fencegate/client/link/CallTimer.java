@@ -6,10 +6,10 @@ import java.util.function.IntSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The time of one blocking call, which ends at its deadline or when its thread is interrupted, and how it idles
- * meanwhile: it does what else the client has to do (renews leases, keeps sessions alive), and then rests.
+ * The deadline and idle strategy of one blocking call at a time. While the call waits, the timer runs the client's
+ * other work, such as lease renewals and keep-alives.
  *
- * <p>The client's thread.
+ * <p>Used on the client's thread.
  */
 public final class CallTimer {
 
@@ -20,32 +20,32 @@ public final class CallTimer {
     private long realNs;
 
     /**
-     * A timer of calls to one side.
+     * Creates a timer with the default idle strategy.
      *
-     * @param aside polls the client's other side, and returns the work done
+     * @param aside runs the client's other work, and returns the work count
      */
     public CallTimer(final IntSupplier aside) {
         this(aside, new ResponseIdleStrategy());
     }
 
     /**
-     * A timer that waits in a given way.
+     * Creates a timer.
      *
-     * @param aside polls the client's other side, and returns the work done
-     * @param idleStrategy of this timer alone
+     * @param aside runs the client's other work, and returns the work count
+     * @param idleStrategy a strategy that nothing else uses
      */
     public CallTimer(final IntSupplier aside, final IdleStrategy idleStrategy) {
         this.aside = aside;
         this.idleStrategy = idleStrategy;
     }
 
-    /** A call begins. @param timeoutNs its longest time in nanoseconds */
+    /** Starts timing a call. */
     public void begin(final long timeoutNs) {
         deadlineNs = nowNs() + timeoutNs;
         idleStrategy.reset();
     }
 
-    /** The patient time: for deadlines and retries within a call. @return in nanoseconds */
+    /** Returns the time of a {@link PatientClock}, for deadlines and retries. */
     public long nowNs() {
         realNs = System.nanoTime();
         return clock.advance(realNs);
@@ -56,12 +56,12 @@ public final class CallTimer {
         return realNs;
     }
 
-    /** Whether the call's time is over. @return true if so, or if the thread was interrupted */
+    /** Returns whether the deadline has passed or the thread is interrupted. */
     public boolean isOver() {
         return nowNs() - deadlineNs >= 0 || Thread.currentThread().isInterrupted();
     }
 
-    /** Does what the other side has to do, and rests if nothing was done. @param workCount work done on this side */
+    /** Runs the client's other work, and idles if that and the caller's {@code workCount} are both 0. */
     public void idle(final int workCount) {
         idleStrategy.idle(workCount + aside.getAsInt());
     }

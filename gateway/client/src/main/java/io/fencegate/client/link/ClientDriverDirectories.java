@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Names the directories of clients' own media drivers, and removes those that killed clients left. Any thread. */
+/** Names the directories of embedded media drivers, and removes those that killed clients left. Thread-safe. */
 public final class ClientDriverDirectories {
 
     private static final String PREFIX = "fencegate-command-";
@@ -31,7 +31,9 @@ public final class ClientDriverDirectories {
 
     private ClientDriverDirectories() {}
 
-    /** Configures a small driver in a new directory. @param parent in shared memory @return its context */
+    /**
+     * Returns the settings of a small driver in a new directory under {@code parent}, which should be in shared memory.
+     */
     public static MediaDriver.Context newContext(final Path parent) {
         final MediaDriver.Context context = new MediaDriver.Context()
                 .aeronDirectoryName(parent.resolve(PREFIX + UUID.randomUUID()).toString())
@@ -44,10 +46,10 @@ public final class ClientDriverDirectories {
     }
 
     /**
-     * Removes this user's directories whose process has ended. A paused process keeps its directory.
+     * Removes this user's driver directories under {@code parent} whose process has ended. A paused process keeps its
+     * directory. One that cannot be read or removed is left for a later call.
      *
-     * @param parent in shared memory
-     * @return how many were removed; what cannot be read or removed is left for a later call
+     * @return the number of directories removed
      */
     public static int reclaim(final Path parent) {
         int removed = 0;

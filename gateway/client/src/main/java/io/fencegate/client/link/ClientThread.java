@@ -5,11 +5,11 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Notices, as far as it can without a lock, that two threads are inside of one client at once, or that a listener calls
- * what would call listeners again. It is a net under the rule that one thread at a time uses a client and what comes
- * from it; it does not make breaking the rule safe. Handing a client from one thread to another is fine.
+ * Detects that two threads use one client at once, or that a listener makes a call that would run listeners again. It
+ * takes no lock, so detection is best effort and does not make concurrent use safe. A client may be handed from one
+ * thread to another.
  *
- * <p>Any thread. An entry costs three plain stores and no locked instruction.
+ * <p>Any thread may call it. An entry costs three plain stores and no locked instruction.
  */
 public final class ClientThread {
     private static final VarHandle INSIDE;
@@ -28,10 +28,10 @@ public final class ClientThread {
     private final AtomicLong quiescentCount = new AtomicLong();
 
     /**
-     * Enters for something that does not call listeners, and that listeners may do.
+     * Enters for an operation that runs no listeners, and that a listener may therefore call.
      *
-     * @return whether this entry is the outermost: for {@link #exit}
-     * @throws IllegalStateException if another thread is inside
+     * @return whether this entry is the outermost, to pass to {@link #exit}
+     * @throws IllegalStateException if another thread has entered
      */
     public boolean enter() {
         final Thread current = Thread.currentThread();
@@ -47,9 +47,9 @@ public final class ClientThread {
     }
 
     /**
-     * Enters for something that may call listeners, and that they therefore may not do.
+     * Enters for an operation that may run listeners, and that a listener must therefore not call.
      *
-     * @throws IllegalStateException if any thread is inside
+     * @throws IllegalStateException if any thread has entered, including this one
      */
     public void enterAlone() {
         if (!enter()) {
@@ -58,7 +58,7 @@ public final class ClientThread {
         }
     }
 
-    /** Leaves. @param isOutermost as {@link #enter} returned; true after {@link #enterAlone} */
+    /** Exits. Pass the result of {@link #enter}, or true after {@link #enterAlone}. */
     public void exit(final boolean isOutermost) {
         if (isOutermost) {
             onQuiescent();
@@ -66,7 +66,7 @@ public final class ClientThread {
         }
     }
 
-    /** The thread inside is between two polls, and is using none of Aeron's mapped memory. */
+    /** Reports that the entered thread is between two polls, and is using none of Aeron's mapped memory. */
     public void onQuiescent() {
         quiescentCount.setRelease(quiescentCount.getPlain() + 1);
     }

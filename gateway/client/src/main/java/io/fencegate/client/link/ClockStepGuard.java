@@ -9,9 +9,10 @@ import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Keeps a media driver from timing out its clients when the wall clock steps. The driver stays on the wall clock, which
- * any Aeron client expects. After a step it refreshes the clients' heartbeats itself, until they have seen the new time.
+ * any Aeron client expects. After a step it refreshes the clients' heartbeats itself, until they have seen the new
+ * time.
  *
- * <p>The driver's conductor, which updates this clock before it checks for timeouts.
+ * <p>Used by the driver's conductor, which updates this clock before it checks for timeouts.
  */
 public final class ClockStepGuard extends CachedEpochClock {
     private static final long STEP_MIN_MS = 500;
@@ -25,7 +26,7 @@ public final class ClockStepGuard extends CachedEpochClock {
         this.context = context;
     }
 
-    /** Guards a driver. @param context of a driver that is not launched yet @return the context */
+    /** Installs a guard in the context of a driver that is not launched yet, and returns the context. */
     public static MediaDriver.Context install(final MediaDriver.Context context) {
         return context.cachedEpochClock(new ClockStepGuard(context));
     }

@@ -12,11 +12,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
 /**
- * Looks, without waiting, whether a media driver lives in a directory: its command-and-control file is there, is
- * complete, and its heartbeat is fresh. Aeron itself would wait for all of this inside of its connect, for as long as its
- * driver timeout, which a duty cycle cannot afford.
+ * Reads a media driver's identity and heartbeat from its command-and-control (CnC) file, without waiting. Aeron's own
+ * connect would wait up to the driver timeout for a live driver, which a duty cycle cannot afford.
  *
- * <p>The client's thread.
+ * <p>Not thread-safe.
  */
 final class DriverProbe implements AutoCloseable {
     private final MappedByteBuffer mapped;
@@ -30,11 +29,11 @@ final class DriverProbe implements AutoCloseable {
     }
 
     /**
-     * Looks into a directory.
+     * Maps the CnC file in a directory.
      *
-     * @return null if there is no driver's file, or it is not complete yet
-     * @throws AeronException if the file is of another version of Aeron
-     * @throws IllegalStateException if the file is no driver's, or cannot be mapped
+     * @return null if the file is missing or not initialized yet
+     * @throws AeronException if the file belongs to an incompatible version of Aeron
+     * @throws IllegalStateException if the file is invalid or cannot be mapped
      */
     static DriverProbe open(final String aeronDirectoryName) {
         final File file = new File(aeronDirectoryName, CncFileDescriptor.CNC_FILE);
@@ -64,12 +63,15 @@ final class DriverProbe implements AutoCloseable {
         try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             return channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
         } catch (final IOException unreadable) {
-            // Also on a thread that is interrupted.
+            // An interrupt also ends up here, since it closes the channel.
             throw new IllegalStateException("cannot map the media driver file: " + file, unreadable);
         }
     }
 
-    /** How far the heartbeat is from the wall clock, in milliseconds; very far once it has closed. Does not allocate. */
+    /**
+     * Returns the heartbeat's distance from the wall clock, which is huge once the driver has closed. Does not
+     * allocate.
+     */
     long heartbeatAgeMs() {
         return Math.abs(System.currentTimeMillis() - heartbeatMs());
     }
@@ -83,7 +85,7 @@ final class DriverProbe implements AutoCloseable {
         return CncFileDescriptor.pid(metaData);
     }
 
-    /** Whether this is the same run of a driver as another look found. */
+    /** Whether both probes see the same incarnation of a driver. */
     boolean isSameDriver(final DriverProbe other) {
         return CncFileDescriptor.pid(metaData) == CncFileDescriptor.pid(other.metaData)
                 && CncFileDescriptor.startTimestampMs(metaData) == CncFileDescriptor.startTimestampMs(other.metaData);

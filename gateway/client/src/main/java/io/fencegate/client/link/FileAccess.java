@@ -9,16 +9,13 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** Distinguishes a file that this user may not open from one that is missing. Any thread. */
+/** Distinguishes a file that this user may not open from one that is missing. Thread-safe. */
 public final class FileAccess {
     private FileAccess() {}
 
     /**
-     * Describes why access is denied.
-     *
-     * @param file to check
-     * @param modes that are needed
-     * @return user, path, owner, group and mode of what denies it; empty if it is allowed or the file is missing
+     * Describes why access is denied: the user, and the path, owner, group and mode of the file or directory that
+     * denies it. The result is empty if access is allowed or the file is missing.
      */
     public static Optional<String> denial(final Path file, final AccessMode... modes) {
         try {

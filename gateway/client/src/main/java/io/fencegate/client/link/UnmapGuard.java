@@ -27,7 +27,7 @@ final class UnmapGuard {
         this.thread = thread;
     }
 
-    /** Hooks both places where the conductor unmaps: a duty cycle after an image was lost, and its close. */
+    /** Hooks the two points at which the conductor unmaps: a duty cycle after an image was lost, and its close. */
     Aeron.Context install(final Aeron.Context context) {
         final IdleStrategy sleep = new SleepingIdleStrategy(context.idleSleepDurationNs());
         return context.clientLock(clientLock)
@@ -41,7 +41,7 @@ final class UnmapGuard {
                 }));
     }
 
-    /** The client's thread is about to close Aeron, and will wait for the conductor. */
+    /** Stops guarding, because the client's thread is about to close Aeron and will wait for the conductor. */
     void release() {
         isReleased = true;
     }

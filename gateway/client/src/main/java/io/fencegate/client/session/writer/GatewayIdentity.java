@@ -1,19 +1,15 @@
 package io.fencegate.client.session.writer;
 
 /**
- * Which journal a gateway writes, and in which of its runs.
+ * Identifies a gateway's journal and incarnation. Immutable and thread-safe.
  *
- * <p>Immutable; any thread.
- *
- * @param journalId the journal's random identity
+ * @param journalId the journal's random ID
  * @param generation rises by one at each start of a gateway on this journal
  */
 public record GatewayIdentity(long journalId, long generation) {
     /**
-     * Whether a gateway that is met later can have all that this one acknowledged.
-     *
-     * @param later who is met
-     * @return false if it has another journal, or an earlier generation of this one
+     * Returns whether {@code later} can hold every write that this gateway acknowledged: it has the same journal, at
+     * this generation or a later one.
      */
     public boolean mayBecome(final GatewayIdentity later) {
         return later.journalId == journalId && later.generation >= generation;

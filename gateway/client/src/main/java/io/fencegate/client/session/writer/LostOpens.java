@@ -20,7 +20,7 @@ final class LostOpens {
     private int inSession;
     private int inOthers;
 
-    /** Adds an open that was sent to the gateway {@code by}, in the session numbered {@code asking}. */
+    /** Adds an open that was sent to the given gateway in the given session. */
     void add(final GatewayIdentity by, final long asking, final long nowNs) {
         if (!maySurprise(by, nowNs)) {
             inOthers = 0;
@@ -40,7 +40,7 @@ final class LostOpens {
         inSession = answering == session ? 0 : inSession;
     }
 
-    /** Returns whether a lost open explains a refusal from the gateway {@code by}. Each one explains at most one. */
+    /** Returns whether a lost open explains a refusal from the given gateway. Each one explains at most one. */
     boolean explain(final Verdict refusal, final GatewayIdentity by, final long nowNs) {
         final boolean isServed = refusal == Verdict.NOT_OWNER && maySurprise(by, nowNs);
         inSession -= isServed && inOthers == 0 ? 1 : 0;

@@ -1,10 +1,6 @@
 package io.fencegate.client.session.writer;
 
-/**
- * Why an offered write was not taken. All are negative, where a sequence is positive.
- *
- * <p>Constants; any thread.
- */
+/** The reasons why an offered write was not queued. All are negative, whereas a sequence is positive. */
 public final class OfferCode {
     /** The payloads of unsettled writes leave no room for this one. */
     public static final long BACK_PRESSURED = -1;
@@ -12,13 +8,13 @@ public final class OfferCode {
     /** The writer was closed. */
     public static final long CLOSED = -3;
 
-    /** As many writes are unsettled, or not told, as may be. */
+    /** The limit on writes whose outcome has not been reported is reached. */
     public static final long WINDOW_FULL = -4;
 
     /** The writer is not open yet, or has stopped. */
     public static final long NOT_OPEN = -5;
 
-    /** The payload is longer than the gateway takes. */
+    /** The payload exceeds the limit of the gateway or of the window. */
     public static final long TOO_LARGE = -6;
 
     private OfferCode() {}

@@ -1,14 +1,10 @@
 package io.fencegate.client.session.writer;
 
-/**
- * What a writer finds when it compares an OPENED with what it was told before.
- *
- * <p>Immutable; any thread.
- */
+/** The result of validating an {@code Opened} response against the gateway's earlier responses. */
 public enum OpenJudgement {
-    /** The gateway has what it acknowledged, and nothing that this writer did not write. */
+    /** The gateway has every acknowledged write, and none under this token that this writer did not send. */
     CONSISTENT,
-    /** The gateway tells less than before: writes that it had acknowledged are gone. */
+    /** The gateway has lost writes that it acknowledged or reported earlier. */
     ACKNOWLEDGED_LOST,
     /** The gateway has records under this token that this writer did not write. */
     FOREIGN

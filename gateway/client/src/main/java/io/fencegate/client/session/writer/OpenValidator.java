@@ -15,7 +15,7 @@ final class OpenValidator {
         crcAcknowledged = PayloadCrc.fold(crcAcknowledged, payloadCrc);
     }
 
-    /** Takes what an open found as acknowledged. */
+    /** Counts the writes that an open found as acknowledged. */
     void onSettled(final long sequenceLast, final int runningCrc) {
         sequenceAcknowledged = sequenceLast;
         crcAcknowledged = runningCrc;

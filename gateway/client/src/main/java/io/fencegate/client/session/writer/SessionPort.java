@@ -3,57 +3,41 @@ package io.fencegate.client.session.writer;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
-/**
- * A writer's port to whichever session with the gateway there is at the moment.
- *
- * <p>One thread.
- */
+/** The transport through which a writer reaches the current gateway session, if there is one. Used on one thread. */
 public interface SessionPort {
-    /** There is no session. */
+    /** The session number while no session is active. */
     long NONE = 0;
 
-    /** Number of the session that is active, as this client counts them. @return {@link #NONE} if none is */
+    /** Returns the client's number for the active session, or {@link #NONE}. */
     long number();
 
-    /** Why the last session was lost. @return as {@code name=value} */
+    /** Returns why the last session was lost, as {@code name=value}, even if another one has replaced it. */
     String lossReason();
 
-    /** The verdict with which the gateway refuses this client for good. @return null if it does not */
+    /** Returns the verdict with which the gateway refuses this client for good, or null. */
     Verdict refusal();
 
-    /** Who the gateway of the active session is. @return its journal and generation */
+    /** Returns the journal and generation of the active session's gateway. */
     GatewayIdentity identity();
 
-    /** Longest payload that the gateway takes. @return in bytes, as the last session told */
+    /** Returns the gateway's payload limit in bytes, as of the last session. */
     int payloadLengthMax();
 
     /**
-     * Sends an open with the writer's grant.
+     * Sends an open with the grant of the writer, which receives the response.
      *
-     * @param writer that is told the answer
-     * @return the answer's correlationId, positive; else nothing was sent
+     * @return the request's correlation ID, or 0 or less if nothing was sent
      */
     long offerOpen(WriterSession writer);
 
-    /**
-     * Sends a write.
-     *
-     * @param handle of the resource
-     * @param token of the writer
-     * @param sequence of the write
-     * @param payloadCrc CRC32C of the payload
-     * @param buffer holding the payload
-     * @param offset of its first byte
-     * @param length in bytes
-     * @return false if nothing was sent
-     */
+    /** Sends a write, and returns false if nothing was sent. {@code payloadCrc} is the payload's CRC32C. */
     boolean offerWrite(
             int handle, long token, long sequence, int payloadCrc, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Gives the active session up, because the gateway does not answer in it.
+     * Ends the active session, because the gateway does not respond in it.
      *
-     * @param reason as {@code name=value}
+     * @param reason the cause, as {@code name=value}
      */
     void lose(String reason);
 }

@@ -25,7 +25,7 @@ public enum StopReason {
         this.mayReopen = mayReopen;
     }
 
-    /** Why a refusal stops a writer. */
+    /** Returns the reason for a stop after the given refusal. */
     static StopReason of(final Verdict refusal) {
         return switch (refusal) {
             case STALE_TOKEN -> FENCED;

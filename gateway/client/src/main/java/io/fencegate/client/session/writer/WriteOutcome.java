@@ -1,17 +1,13 @@
 package io.fencegate.client.session.writer;
 
-/**
- * What became of a write that was offered.
- *
- * <p>Immutable; any thread.
- */
+/** The outcome of an offered write. */
 public enum WriteOutcome {
-    /** It is durable at the gateway's level. */
+    /** The gateway stored it, with its configured durability. */
     ACCEPTED,
-    /** It was refused, or never sent, or sent behind a refused one: nothing was written. */
+    /** Nothing was written: it was refused, never sent, or sent after a refused write. */
     REFUSED,
-    /** It had no answer, and the resource cannot be opened again: only the journal knows. */
+    /** It got no response, and the resource cannot be reopened. Only the journal shows whether it was written. */
     IN_DOUBT,
-    /** Nothing could be settled in time: opening the writer again tells what became of it. */
+    /** It got no outcome in time. Reopening the writer shows whether it was written. */
     TIMED_OUT
 }

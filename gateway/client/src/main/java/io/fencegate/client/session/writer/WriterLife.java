@@ -3,9 +3,9 @@ package io.fencegate.client.session.writer;
 import io.fencegate.core.grant.Verdict;
 
 /**
- * Where a writer stands, and how it came there.
+ * A writer's lifecycle state, and the details of its last open, stop and lost session.
  *
- * <p>Changed by its {@link WriterSession} only. One thread.
+ * <p>Only its {@link WriterSession} changes it. Not thread-safe.
  */
 public final class WriterLife {
     private WriterState state = WriterState.OPENING;
@@ -75,12 +75,12 @@ public final class WriterLife {
         proof = 0;
     }
 
-    /** What stopped it is proven. */
+    /** Stores the gateway's proof of the grant that fences the writer. */
     void prove(final long byProof) {
         proof = byProof;
     }
 
-    /** Notes what is in doubt at a stop, told before or not. */
+    /** Records which writes are in doubt at a stop, including those whose outcome was already reported. */
     void doubt(final WriteWindow window) {
         final int count = window.doubtful();
         doubtFirst = count == 0 ? 0 : window.doubtfulSequence(0);
@@ -95,77 +95,80 @@ public final class WriterLife {
         return isActive() || state == WriterState.STOPPED && stopReason.mayReopen();
     }
 
-    /** Whether writes are taken: while it resumes, too, if all that may be at the gateway can be told apart. */
+    /**
+     * Whether offers are queued. A resuming writer queues them unless abandoned writes leave its next sequence unknown.
+     */
     boolean takesOffers(final WriteWindow window) {
         return state == WriterState.OPEN || state == WriterState.RESUMING && opened != null && !window.hasAbandoned();
     }
 
-    /** Whether it writes, or does what it can to write. @return false if it has stopped or was closed */
+    /** Returns false if the writer has stopped or is closed. */
     public boolean isActive() {
         return state != WriterState.STOPPED && state != WriterState.CLOSED;
     }
 
-    /** What the writer does. @return its state */
     public WriterState state() {
         return state;
     }
 
-    /** Why the writer has stopped. @return null while it has not */
+    /** Returns why the writer stopped, or null if it has not. */
     public StopReason stopReason() {
         return stopReason;
     }
 
-    /** What the gateway told at the last open. @return null before the first */
+    /** Returns the response to the last open, or null before the first. */
     public Opened opened() {
         return opened;
     }
 
-    /** The gateway that opened last, or was met before. @return null if none was */
+    /** Returns the gateway of the last consistent open, or else the expected one, or null. */
     public GatewayIdentity identity() {
         return identity;
     }
 
-    /** The verdict that stopped the writer. @return null where none did */
+    /** Returns the verdict that stopped the writer, or null. */
     public Verdict verdict() {
         return verdict;
     }
 
-    /** Token that fences the writer. @return 0 where none does */
+    /** Returns the token that fences the writer, or 0. */
     public long fenceToken() {
         return fenceToken;
     }
 
-    /** Client of the grant that fences the writer. @return 0 where none does */
+    /** Returns the client ID of the grant that fences the writer, or 0. */
     public long fenceClientId() {
         return fenceClientId;
     }
 
-    /** The gateway's proof that it opened the grant that fences the writer. @return 0 without a key, and after a write */
+    /**
+     * Returns the gateway's proof that it opened the fencing grant; 0 without a seal key, or if a write was refused.
+     */
     public long proof() {
         return proof;
     }
 
-    /** First sequence that was in flight when the writer stopped. @return 0 if none was */
+    /** Returns the first sequence that was in flight when the writer stopped, or 0. */
     public long doubtFirst() {
         return doubtFirst;
     }
 
-    /** Last sequence that was in flight when the writer stopped. @return 0 if none was */
+    /** Returns the last sequence that was in flight when the writer stopped, or 0. */
     public long doubtLast() {
         return doubtLast;
     }
 
-    /** How often a session was lost since the first open. @return rising */
+    /** Returns the number of sessions lost since the first open. */
     public long losses() {
         return losses;
     }
 
-    /** How often the writer has stopped. @return rising */
+    /** Returns how often the writer has stopped. */
     public long stops() {
         return stops;
     }
 
-    /** Why a session was lost last. @return as {@code name=value}; empty if none was */
+    /** Returns why the last session was lost, as {@code name=value}; empty if none was. */
     public String lossReason() {
         return lossReason;
     }
