@@ -80,7 +80,7 @@ final class BlockingWriter {
 
     /** Writes a record or, if {@code isDeletion} is set, ignores the payload and deletes the resource. */
     Receipt write(final DirectBuffer buffer, final int offset, final int length, final boolean isDeletion) {
-        begin();
+        startWrite();
         final DriverAccess driver = maySleepInDriver ? gateway.watchedDriver() : null;
         if (driver != null) {
             driver.startWait();
@@ -105,7 +105,7 @@ final class BlockingWriter {
 
     /** Keeps the window full. Each receipt restarts the call timeout. */
     void writeAll(final Iterator<? extends DirectBuffer> payloads, final Consumer<Receipt> receipts) {
-        begin();
+        startWrite();
         try {
             checkSession();
             DirectBuffer next = nextOf(payloads);
@@ -131,7 +131,7 @@ final class BlockingWriter {
         return isWriting;
     }
 
-    private void begin() {
+    private void startWrite() {
         if (isClosed() || window.size() > 0) {
             throw new IllegalStateException(
                     (isClosed() ? "The writer is closed" : "Poll for the pending writes before a blocking write")

@@ -328,9 +328,9 @@ public record ClientConfig(
     }
 
     /** Returns the sequencer's address and the client's identity. */
-    LeaseCalls.Place place(final ClientThread thread, final Consumer<Grant> renewed) {
-        final long chance = new SecureRandom().nextLong();
-        return new LeaseCalls.Place(clientId, ingressEndpoints, egressChannel, login, thread, chance, renewed, label);
+    LeaseCalls.Place leaseCallsContext(final ClientThread thread, final Consumer<Grant> renewed) {
+        final long seed = new SecureRandom().nextLong();
+        return new LeaseCalls.Place(clientId, ingressEndpoints, egressChannel, login, thread, seed, renewed, label);
     }
 
     /** A mutable copy of the settings, for the {@code with} methods. */

@@ -77,7 +77,7 @@ public final class FencegateClient implements AutoCloseable {
         this.leases = config.ingressEndpoints() == null
                 ? null
                 : new LeaseCalls(
-                        config.place(thread, this::onRenewed),
+                        config.leaseCallsContext(thread, this::onRenewed),
                         config.times(),
                         link,
                         timer(this::pollGateway),
@@ -109,10 +109,10 @@ public final class FencegateClient implements AutoCloseable {
         return client;
     }
 
-    private CallTimer timer(final IntSupplier aside) {
+    private CallTimer timer(final IntSupplier otherWork) {
         final IntSupplier betweenPolls = () -> {
             thread.onQuiescent();
-            return aside.getAsInt();
+            return otherWork.getAsInt();
         };
         return new CallTimer(betweenPolls, config.idleStrategies().get());
     }
@@ -423,7 +423,7 @@ public final class FencegateClient implements AutoCloseable {
      * @return a sentence to append to its details while no member of a replicated gateway leads; otherwise empty
      */
     public String noLeaderReport() {
-        return gateways == null ? "" : gateways.noLeader();
+        return gateways == null ? "" : gateways.noLeaderReport();
     }
 
     /**

@@ -88,8 +88,8 @@ final class GatewayLinks implements AutoCloseable {
         return false;
     }
 
-    String noLeader() {
-        return Arrays.stream(links).map(GatewayLink::noLeader).collect(Collectors.joining());
+    String noLeaderReport() {
+        return Arrays.stream(links).map(GatewayLink::noLeaderReport).collect(Collectors.joining());
     }
 
     @Override

@@ -54,16 +54,16 @@ final class Connector implements ClientSource {
     /** Retries until the timeout while the local server is not up, or a host does not resolve. */
     @Override
     public FencegateClient connect() {
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         // The first attempt ends by the client's own timeout, whose exception is more specific.
         long limitNs = Long.MAX_VALUE;
         while (true) {
             try {
                 local = url.isLocal() ? LocalEndpoints.read(directory) : null;
                 final FencegateClient client = open(local);
-                return needsSequencer ? awaitSequencer(client, beganNs, limitNs) : client;
+                return needsSequencer ? awaitSequencer(client, startNs, limitNs) : client;
             } catch (final NotReachableException failure) {
-                if (isPermanent(failure) || System.nanoTime() - beganNs >= timeoutNs) {
+                if (isPermanent(failure) || System.nanoTime() - startNs >= timeoutNs) {
                     throw failure;
                 }
             }
@@ -77,14 +77,14 @@ final class Connector implements ClientSource {
         return failure.getCause() instanceof IOException || needsSequencer && isLocated && sequencerOf(local) == null;
     }
 
-    private FencegateClient awaitSequencer(final FencegateClient client, final long beganNs, final long limitNs) {
+    private FencegateClient awaitSequencer(final FencegateClient client, final long startNs, final long limitNs) {
         try {
             final PendingDescribe probe = client.offerDescribe("fencegate");
             while (probe.state() == null) {
                 if (client.poll() == 0) {
                     LockSupport.parkNanos(POLL_NS);
                 }
-                if (System.nanoTime() - beganNs > limitNs || hasMoved()) {
+                if (System.nanoTime() - startNs > limitNs || hasMoved()) {
                     throw new NotReachableException(
                             "The sequencer did not respond in time: unreachable=sequencer endpoints="
                                     + sequencerOf(local) + ". Check that its nodes are running.",

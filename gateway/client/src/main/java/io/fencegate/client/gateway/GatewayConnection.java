@@ -27,13 +27,13 @@ public final class GatewayConnection implements AutoCloseable {
     private final GatewayPlace gateway;
     private final GatewayLogin login;
     private final FragmentAssembler assembler;
-    private final Consumer<String> lost;
+    private final Consumer<String> onLost;
     private final int requestStreamId;
-    private final long answersId;
+    private final long responsesId;
     private final DriverAccess driver;
     private final IpcWakeUps ipc;
     private long requestsId = Aeron.NULL_VALUE;
-    private Subscription answers;
+    private Subscription responses;
     private ExclusivePublication requests;
     private boolean hadImage;
     private boolean isWatched;
@@ -43,16 +43,16 @@ public final class GatewayConnection implements AutoCloseable {
             final Aeron aeron,
             final GatewayPlace gateway,
             final int requestStreamId,
-            final int answerStreamId,
+            final int responseStreamId,
             final FragmentHandler handler,
-            final Consumer<String> lost) {
+            final Consumer<String> onLost) {
         this.aeron = aeron;
-        this.lost = lost;
+        this.onLost = onLost;
         this.requestStreamId = requestStreamId;
         this.gateway = gateway;
         this.login = new GatewayLogin(gateway.login(), handler);
         this.assembler = new FragmentAssembler(login);
-        this.answersId = aeron.asyncAddSubscription(gateway.answers(), answerStreamId);
+        this.responsesId = aeron.asyncAddSubscription(gateway.responseChannel(), responseStreamId);
         final String aeronDirectory = aeron.context().aeronDirectoryName();
         this.driver = new DriverAccess(aeronDirectory);
         this.ipc = new IpcWakeUps(aeronDirectory);
@@ -61,21 +61,21 @@ public final class GatewayConnection implements AutoCloseable {
 
     /** Starts to add the streams of a session for writes and reads. */
     static GatewayConnection ofSession(
-            final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> lost) {
+            final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> onLost) {
         return new GatewayConnection(
-                aeron, gateway, GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, handler, lost);
+                aeron, gateway, GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, handler, onLost);
     }
 
     /**
      * Starts to add the streams of a replay.
      *
      * @param handler receives reassembled messages
-     * @param lost receives the reason, as {@code name=value}, when the connection becomes unusable
+     * @param onLost receives the reason, as {@code name=value}, when the connection becomes unusable
      */
     public static GatewayConnection ofReplay(
-            final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> lost) {
+            final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> onLost) {
         return new GatewayConnection(
-                aeron, gateway, GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, handler, lost);
+                aeron, gateway, GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, handler, onLost);
     }
 
     /** Returns whether the media driver has added both streams. If it refuses one, the connection is lost. */
@@ -83,17 +83,17 @@ public final class GatewayConnection implements AutoCloseable {
         try {
             return requests != null || takeStreams();
         } catch (final AeronException | IllegalStateException refused) {
-            lost.accept("refused=streams reason=" + refused.getMessage());
+            onLost.accept("refused=streams reason=" + refused.getMessage());
             return false;
         }
     }
 
     private boolean takeStreams() {
-        if (answers == null) {
-            answers = aeron.getSubscription(answersId);
+        if (responses == null) {
+            responses = aeron.getSubscription(responsesId);
         }
-        if (answers != null && requestsId == Aeron.NULL_VALUE) {
-            requestsId = aeron.asyncAddExclusivePublication(gateway.requests(answersId), requestStreamId);
+        if (responses != null && requestsId == Aeron.NULL_VALUE) {
+            requestsId = aeron.asyncAddExclusivePublication(gateway.requestChannel(responsesId), requestStreamId);
             driver.wake();
         }
         if (requestsId != Aeron.NULL_VALUE && requests == null) {
@@ -114,11 +114,11 @@ public final class GatewayConnection implements AutoCloseable {
         if (!gateway.isIpc()) {
             driver.poll();
         }
-        final int fragments = answers.poll(assembler, limit);
+        final int fragments = responses.poll(assembler, limit);
         hadImage |= fragments > 0;
-        if (fragments > 0 && !isWatched && !gateway.isIpc() && answers.imageCount() > 0) {
+        if (fragments > 0 && !isWatched && !gateway.isIpc() && responses.imageCount() > 0) {
             isWatched = true;
-            driver.watch(answers.imageAtIndex(0).sessionId());
+            driver.watch(responses.imageAtIndex(0).sessionId());
         }
         return fragments;
     }
@@ -129,8 +129,8 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Returns the gateway's payload limit, or less if the publication's term is too short for it. */
-    int payloadLengthMax(final int welcomed) {
-        return Math.min(welcomed, requests.maxMessageLength() - WireLimits.WRITE_FIXED_LENGTH);
+    int payloadLengthMax(final int gatewayMax) {
+        return Math.min(gatewayMax, requests.maxMessageLength() - WireLimits.WRITE_FIXED_LENGTH);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class GatewayConnection implements AutoCloseable {
             ipc.onBackPressure();
         }
         if (position != Publication.BACK_PRESSURED && position != Publication.ADMIN_ACTION) {
-            lost.accept("ended=requests reason=" + Publication.errorString(position));
+            onLost.accept("ended=requests reason=" + Publication.errorString(position));
         }
         return false;
     }
@@ -164,7 +164,7 @@ public final class GatewayConnection implements AutoCloseable {
 
     /** Returns whether the publication is connected and no login is in progress. */
     public boolean canSend() {
-        return requests.isConnected() && !login.isUnderWay();
+        return requests.isConnected() && !login.isInProgress();
     }
 
     /**
@@ -173,16 +173,16 @@ public final class GatewayConnection implements AutoCloseable {
      * @return whether to send the request again, once {@link #canSend()} is true
      */
     public boolean logsIn(final Verdict refusal) {
-        return login.begin(refusal);
+        return login.start(refusal);
     }
 
     /** Returns whether the response stream has ended: its image is gone, or its subscription is closed. */
     public boolean isEnded() {
-        if (answers.imageCount() > 0) {
+        if (responses.imageCount() > 0) {
             hadImage = true;
             return false;
         }
-        return hadImage || answers.isClosed();
+        return hadImage || responses.isClosed();
     }
 
     @Override
@@ -191,15 +191,15 @@ public final class GatewayConnection implements AutoCloseable {
             return;
         }
         isClosed = true;
-        CloseHelper.quietCloseAll(driver, ipc, requests, answers);
+        CloseHelper.quietCloseAll(driver, ipc, requests, responses);
         if (!aeron.isClosed()) {
-            CloseHelper.quietClose(this::forgetWhatIsNotAdded);
+            CloseHelper.quietClose(this::cancelPendingAdds);
         }
     }
 
-    private void forgetWhatIsNotAdded() {
-        if (answers == null) {
-            aeron.asyncRemoveSubscription(answersId);
+    private void cancelPendingAdds() {
+        if (responses == null) {
+            aeron.asyncRemoveSubscription(responsesId);
         } else if (requests == null && requestsId != Aeron.NULL_VALUE) {
             aeron.asyncRemovePublication(requestsId);
         }

@@ -47,7 +47,7 @@ public final class GatewayLink implements AutoCloseable {
     private final WriterSessions writers = new WriterSessions();
     private final SessionPort disconnected = new Disconnected();
     private final Settings settings;
-    private final GatewayPlace gateway;
+    private final GatewayPlace address;
     private final AeronLink link;
     private final ClientThread thread;
     private final CallTimer timer;
@@ -65,7 +65,7 @@ public final class GatewayLink implements AutoCloseable {
     private boolean isWentBackUnreported;
     private Verdict helloRefusal;
     private String lossReason = "";
-    private long sessions;
+    private long sessionCount;
     private long linkPolledNs;
     private long neededNs;
     private int payloadLengthMax;
@@ -89,15 +89,15 @@ public final class GatewayLink implements AutoCloseable {
             final Settings settings, final AeronLink link, final ClientThread thread, final CallTimer timer) {
         this.thread = thread;
         this.settings = settings;
-        this.gateway = GatewayPlace.of(settings.channel(), settings.login());
+        this.address = GatewayPlace.of(settings.channel(), settings.login());
         this.link = link;
         this.timer = timer;
         this.backoff = settings.times().newBackoff(JITTER);
         this.helloRetry = settings.times().newRetryTimer();
         this.readRetry = settings.times().newRetryTimer();
-        this.finder = gateway.members().isEmpty()
+        this.finder = address.members().isEmpty()
                 ? null
-                : new LeaderFinder(link, gateway, settings.clientId(), settings.label(), settings.times());
+                : new LeaderFinder(link, address, settings.clientId(), settings.label(), settings.times());
     }
 
     /** Starts a writer with a window of its own. It throws what {@link WriterSessions#add} throws. */
@@ -162,7 +162,7 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     public GatewayPlace address() {
-        return gateway;
+        return address;
     }
 
     /** Returns the attempt timer of reads, of which one at a time is in progress. */
@@ -315,8 +315,8 @@ public final class GatewayLink implements AutoCloseable {
             if (aeron == null) {
                 return 0;
             }
-            session = new GatewaySession(aeron, gateway, settings.clientId(), sessions + 1, settings.label());
-            sessions++;
+            session = new GatewaySession(aeron, address, settings.clientId(), sessionCount + 1, settings.label());
+            sessionCount++;
             // Another gateway may be at that address by now, or the credentials may have changed.
             helloRefusal = isFinal(helloRefusal) ? null : helloRefusal;
             helloRetry.next(nowNs);
@@ -385,7 +385,7 @@ public final class GatewayLink implements AutoCloseable {
             return new RefusedException(helloRefusal, "", 0, "refused=Hello");
         }
         if (finder != null) {
-            return NotReachableException.ofGateway("unreachable=gateway " + details + noLeader(), link.lastError());
+            return NotReachableException.ofGateway("unreachable=gateway " + details + noLeaderReport(), link.lastError());
         }
         final String refusal = helloRefusal == null ? "" : " verdict=" + helloRefusal;
         return NotReachableException.ofGateway(
@@ -393,7 +393,7 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     /** Returns a sentence to append to the details of a timeout while no member leads; otherwise empty. */
-    public String noLeader() {
+    public String noLeaderReport() {
         return finder == null ? "" : finder.report();
     }
 

@@ -34,7 +34,7 @@ final class GatewayLogin implements FragmentHandler {
     private final FragmentHandler next;
     private LoginExchange exchange;
     private int length;
-    private boolean isUnderWay;
+    private boolean isInProgress;
     private boolean isServerAccepted;
     private boolean isServerRefused;
 
@@ -45,14 +45,14 @@ final class GatewayLogin implements FragmentHandler {
     }
 
     /** Starts a login after {@code LOGIN_REQUIRED}, once per connection. Returns whether it did. */
-    boolean begin(final Verdict refusal) {
+    boolean start(final Verdict refusal) {
         if (refusal != Verdict.LOGIN_REQUIRED
                 || exchange != null
                 || !login.principal().isNamed()) {
             return false;
         }
         exchange = new LoginExchange(login, LoginPlace.GATEWAY);
-        isUnderWay = true;
+        isInProgress = true;
         isServerAccepted = false;
         final byte[] hello = exchange.encodedCredentials();
         put(new LoginEncoder()
@@ -63,8 +63,8 @@ final class GatewayLogin implements FragmentHandler {
     }
 
     /** Whether requests must wait for the login to finish. */
-    boolean isUnderWay() {
-        return isUnderWay;
+    boolean isInProgress() {
+        return isInProgress;
     }
 
     /** Offers the pending login message, if there is one. Returns whether it was sent. */
@@ -89,11 +89,11 @@ final class GatewayLogin implements FragmentHandler {
         final boolean isReadable = size >= WireLimits.HEADER_LENGTH
                 && header.wrap(buffer, offset).schemaId() == MessageHeaderDecoder.SCHEMA_ID;
         final int templateId = isReadable ? header.templateId() : 0;
-        final boolean isAcceptable = isUnderWay && exchange.acceptsServer();
+        final boolean isAcceptable = isInProgress && exchange.acceptsServer();
         if (isAcceptable && templateId == LoginAcceptedDecoder.TEMPLATE_ID) {
-            isUnderWay = false;
+            isInProgress = false;
             isServerAccepted = true;
-        } else if (isUnderWay && templateId == LoginChallengeDecoder.TEMPLATE_ID) {
+        } else if (isInProgress && templateId == LoginChallengeDecoder.TEMPLATE_ID) {
             onChallenge(buffer, offset + WireLimits.HEADER_LENGTH + header.blockLength(), offset + size);
         } else if (isAcceptable || templateId == RequestRefusedDecoder.TEMPLATE_ID) {
             next.onFragment(buffer, offset, size, frame);
@@ -107,7 +107,7 @@ final class GatewayLogin implements FragmentHandler {
      */
     private void refuseServer(final Header frame) {
         isServerRefused = true;
-        isUnderWay = true;
+        isInProgress = true;
         length = 0;
         final int bodyLength = new RequestRefusedEncoder()
                 .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
@@ -120,8 +120,8 @@ final class GatewayLogin implements FragmentHandler {
 
     /** A malformed challenge gets an empty proof, which the gateway refuses. */
     private void onChallenge(final DirectBuffer buffer, final int part, final int end) {
-        final int begin = part + LoginChallengeDecoder.challengeHeaderLength();
-        final byte[] challenge = new byte[Math.max(0, end - begin)];
+        final int start = part + LoginChallengeDecoder.challengeHeaderLength();
+        final byte[] challenge = new byte[Math.max(0, end - start)];
         buffer.getBytes(end - challenge.length, challenge);
         final byte[] proof = exchange.onChallenge(challenge);
         put(new LoginProofEncoder()

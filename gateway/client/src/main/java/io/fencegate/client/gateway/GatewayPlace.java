@@ -30,28 +30,28 @@ public final class GatewayPlace {
     private static final String TERM_LENGTH = "1m";
 
     private final String channel;
-    private final String answers;
+    private final String responseChannel;
     private final Login login;
     private final boolean isIpc;
     private final boolean isMember;
     private final List<GatewayPlace> members;
 
-    private GatewayPlace(final String channel, final String answers, final Login login) {
-        this(channel, answers, login, false, List.of());
+    private GatewayPlace(final String channel, final String responseChannel, final Login login) {
+        this(channel, responseChannel, login, false, List.of());
     }
 
     private GatewayPlace(
             final String channel,
-            final String answers,
+            final String responseChannel,
             final Login login,
             final boolean isMember,
             final List<GatewayPlace> members) {
         this.isMember = isMember;
         this.members = members;
         this.channel = channel;
-        this.answers = answers;
+        this.responseChannel = responseChannel;
         this.login = login;
-        isIpc = answers.startsWith(CommonContext.IPC_CHANNEL);
+        isIpc = responseChannel.startsWith(CommonContext.IPC_CHANNEL);
     }
 
     /** Returns the address of a gateway, without credentials. See {@link #of(String, Login)}. */
@@ -79,13 +79,13 @@ public final class GatewayPlace {
                 throw new IllegalArgumentException("each gateway member's channel must be "
                         + "aeron:udp?endpoint=host:port|control=host:port: channel=" + channel);
             }
-            final GatewayPlace place = ofOne(one, login);
-            if (members.stream().anyMatch(other -> other.endpoint().equals(place.endpoint()))) {
-                throw new IllegalArgumentException("gateway member " + place.endpoint() + " is given twice");
+            final GatewayPlace address = ofOne(one, login);
+            if (members.stream().anyMatch(other -> other.endpoint().equals(address.endpoint()))) {
+                throw new IllegalArgumentException("gateway member " + address.endpoint() + " is given twice");
             }
-            members.add(new GatewayPlace(place.channel, place.answers, login, true, List.of()));
+            members.add(new GatewayPlace(address.channel, address.responseChannel, login, true, List.of()));
         }
-        return new GatewayPlace(members.get(0).channel, members.get(0).answers, login, false, List.copyOf(members));
+        return new GatewayPlace(members.get(0).channel, members.get(0).responseChannel, login, false, List.copyOf(members));
     }
 
     /**
@@ -106,8 +106,8 @@ public final class GatewayPlace {
             if (one.isEmpty() && channels.size() > 1) {
                 throw new IllegalArgumentException("a partition has no gateway: channel=" + channel);
             }
-            final GatewayPlace place = of(one);
-            for (final GatewayPlace gateway : place.members.isEmpty() ? List.of(place) : place.members) {
+            final GatewayPlace address = of(one);
+            for (final GatewayPlace gateway : address.members.isEmpty() ? List.of(address) : address.members) {
                 final String endpoint = gateway.isIpc ? CommonContext.IPC_CHANNEL : gateway.endpoint();
                 if (!endpoints.add(endpoint)) {
                     throw new IllegalArgumentException("gateway " + endpoint + " is given for two partitions");
@@ -148,20 +148,20 @@ public final class GatewayPlace {
         return isIpc;
     }
 
-    String answers() {
-        return answers;
+    String responseChannel() {
+        return responseChannel;
     }
 
     Login login() {
         return login;
     }
 
-    String requests(final long answersRegistrationId) {
+    String requestChannel(final long responsesRegistrationId) {
         final ChannelUri uri = ChannelUri.parse(channel);
         if (uri.get(CommonContext.TERM_LENGTH_PARAM_NAME) == null) {
             uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, TERM_LENGTH);
         }
-        uri.put(CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME, Long.toString(answersRegistrationId));
+        uri.put(CommonContext.RESPONSE_CORRELATION_ID_PARAM_NAME, Long.toString(responsesRegistrationId));
         return uri.toString();
     }
 }

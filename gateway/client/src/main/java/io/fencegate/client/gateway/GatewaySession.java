@@ -47,15 +47,15 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private long nowNs;
     private int pending;
     private int payloadLengthMax;
-    private int answersPendingMax;
+    private int responsesPendingMax;
     private GatewayIdentity identity;
     private long responses;
     private boolean isIdentifyDue;
     private GatewayReply reply;
     private Verdict refusal;
     private String lossReason = "";
-    private boolean isCloseKnown = true;
-    private boolean isPendingWriteKnown = true;
+    private boolean isCloseSupported = true;
+    private boolean isPendingWriteSupported = true;
 
     private record Close(int handle, long token) {}
 
@@ -78,13 +78,13 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         this.isMember = gateway.isMember();
         this.number = number;
         this.clientId = clientId;
-        final ResponseDecoder adapter = new ResponseDecoder(new Answers());
+        final ResponseDecoder decoder = new ResponseDecoder(new ResponseHandler());
         this.connection = GatewayConnection.ofSession(
                 aeron,
                 gateway,
                 (buffer, offset, length, header) -> {
                     if (state != GatewaySessionState.LOST) {
-                        adapter.onFragment(buffer, offset, length, header);
+                        decoder.onFragment(buffer, offset, length, header);
                     }
                 },
                 this::lose);
@@ -98,7 +98,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
         final int workCount = connection.poll();
         if (state == GatewaySessionState.CONNECTING && connection.canSend()) {
-            return workCount + sayHello();
+            return workCount + sendHello();
         }
         if (state != GatewaySessionState.LOST && connection.isEnded()) {
             lose("ended=answers");
@@ -133,7 +133,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return publisher != null;
     }
 
-    private int sayHello() {
+    private int sendHello() {
         if (!onOffered(publisher.hello(HELLO_CORRELATION_ID, clientId))) {
             return 0;
         }
@@ -150,7 +150,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (!hasRoom() || !onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length))) {
+        if (!hasCapacity() || !onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length))) {
             return false;
         }
         pending++;
@@ -159,7 +159,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
     @Override
     public long offerOpen(final WriterSession writer) {
-        if (!hasRoom()
+        if (!hasCapacity()
                 || !flushCloses()
                 || !describePendingWrite(writer)
                 || !onOffered(publisher.open(correlationId + 1, writer.grant()))) {
@@ -174,18 +174,18 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     /** Lets the gateway journal what a fenced writer was about to write. Returns false if that must be tried again. */
     private boolean describePendingWrite(final WriterSession writer) {
         // An old gateway's refusals of this message and of Identify take two response slots.
-        final boolean isDue = isPendingWriteKnown && writer.window().unsent() > 0 && pending + 2 < answersPendingMax;
+        final boolean isDue = isPendingWriteSupported && writer.window().unsent() > 0 && pending + 2 < responsesPendingMax;
         return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 
     /** Asks the gateway not to reclaim a fence while this session lasts. */
     public boolean offerPin(final long token) {
-        return hasRoom() && onOffered(publisher.pin(token));
+        return hasCapacity() && onOffered(publisher.pin(token));
     }
 
     /** Sends a read, whose response appears in {@link #reply()}. */
     public boolean offerRead(final String resource) {
-        return hasRoom() && onReadOffered(publisher.read(correlationId + 1, resource));
+        return hasCapacity() && onReadOffered(publisher.read(correlationId + 1, resource));
     }
 
     /**
@@ -217,7 +217,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     private void close(final int handle, final long token) {
-        if (isCloseKnown && isActive() && !(flushCloses() && onOffered(publisher.close(handle, token)))) {
+        if (isCloseSupported && isActive() && !(flushCloses() && onOffered(publisher.close(handle, token)))) {
             closes.add(new Close(handle, token));
         }
     }
@@ -243,9 +243,9 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return true;
     }
 
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         // Until another response has come, an old gateway's refusal of Identify may occupy one response slot.
-        final int limit = hasServed() || label.isEmpty() ? answersPendingMax : Math.max(1, answersPendingMax - 1);
+        final int limit = hasServed() || label.isEmpty() ? responsesPendingMax : Math.max(1, responsesPendingMax - 1);
         return state == GatewaySessionState.ACTIVE && !isIdentifyDue && pending < limit;
     }
 
@@ -352,7 +352,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     /** Routes the decoded responses. */
-    private final class Answers implements GatewayAnswers {
+    private final class ResponseHandler implements GatewayResponseHandler {
         @Override
         public void onWelcome(
                 final long helloId,
@@ -363,7 +363,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             if (state == GatewaySessionState.GREETING && helloId == HELLO_CORRELATION_ID) {
                 identity = new GatewayIdentity(journalId, generation);
                 payloadLengthMax = connection.payloadLengthMax(payloadMax);
-                answersPendingMax = pendingMax;
+                responsesPendingMax = pendingMax;
                 state = GatewaySessionState.ACTIVE;
             }
         }
@@ -379,7 +379,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final long lastSequence,
                 final long lastGeneration,
                 final long lastPosition) {
-            onAnswer();
+            onResponse();
             final WriterSession writer = writerByOpen.remove(id);
             if (writer == null || writer.grant().token() != token) {
                 lose("unexpected=Opened handle=" + handle);
@@ -412,7 +412,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final long fenceToken,
                 final long fenceClientId,
                 final long proof) {
-            onAnswer();
+            onResponse();
             final WriterSession writer = writerByOpen.remove(id);
             if (writer == null) {
                 lose("unexpected=OpenRefused verdict=" + verdict);
@@ -429,7 +429,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final Verdict verdict,
                 final long generation,
                 final long position) {
-            onAnswer();
+            onResponse();
             final WriterSession writer = routes.find(handle, token);
             if (writer == null || !writer.onAccepted(sequence, verdict, generation, position)) {
                 lose("unexpected=WriteAccepted handle=" + handle + " sequence=" + sequence);
@@ -445,7 +445,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final long fenceToken,
                 final long fenceClientId,
                 final long sequenceExpected) {
-            onAnswer();
+            onResponse();
             final WriterSession writer = routes.find(handle, token);
             if (writer == null || !writer.onRefused(sequence, verdict, fenceToken, fenceClientId, sequenceExpected)) {
                 lose("unexpected=WriteRefused handle=" + handle + " sequence=" + sequence);
@@ -463,7 +463,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 final DirectBuffer buffer,
                 final int offset,
                 final int length) {
-            onAnswer();
+            onResponse();
             if (id == readId) {
                 final byte[] payload = new byte[length];
                 buffer.getBytes(offset, payload);
@@ -475,12 +475,12 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         @Override
         public void onRequestRefused(final long id, final int templateId, final Verdict verdict) {
             if (templateId == WireTemplates.PENDING_WRITE) {
-                isPendingWriteKnown = false;
+                isPendingWriteSupported = false;
                 return;
             }
             if (templateId == WireTemplates.CLOSE) {
                 // The first release does not know Close, and reclaims nothing.
-                isCloseKnown = false;
+                isCloseSupported = false;
                 return;
             }
             if (templateId == IdentifyEncoder.TEMPLATE_ID || templateId == WireTemplates.PIN) {
@@ -488,7 +488,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 return;
             }
             if (state == GatewaySessionState.ACTIVE) {
-                onAnswer();
+                onResponse();
                 if (id == readId) {
                     reply = GatewayReply.refused(verdict);
                 } else if (id == 0 || id > readId || !WireTemplates.isRead(templateId)) {
@@ -505,8 +505,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
 
         @Override
-        public void onUnreadable(final String facts) {
-            lose("unreadable=answer " + facts);
+        public void onUnreadable(final String details) {
+            lose("unreadable=answer " + details);
         }
 
         private boolean isOpening(final long token) {
@@ -514,7 +514,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                     .anyMatch(other -> other.grant().token() == token);
         }
 
-        private void onAnswer() {
+        private void onResponse() {
             pending--;
             responses++;
         }

@@ -29,10 +29,10 @@ final class ResponseDecoder implements FragmentHandler {
     private final WriteRefusedDecoder refused = new WriteRefusedDecoder();
     private final LastRecordDecoder lastRecord = new LastRecordDecoder();
     private final RequestRefusedDecoder requestRefused = new RequestRefusedDecoder();
-    private final GatewayAnswers answers;
+    private final GatewayResponseHandler handler;
 
-    ResponseDecoder(final GatewayAnswers answers) {
-        this.answers = answers;
+    ResponseDecoder(final GatewayResponseHandler handler) {
+        this.handler = handler;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class ResponseDecoder implements FragmentHandler {
 
     private void onAnyMessage(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
-            answers.onUnreadable("length=" + length);
+            handler.onUnreadable("length=" + length);
             return;
         }
         header.wrap(buffer, offset);
@@ -55,7 +55,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
                 || header.blockLength() > bodyLength
                 || !dispatch(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, bodyLength)) {
-            answers.onUnreadable("schemaId=" + header.schemaId() + " templateId=" + header.templateId() + " version="
+            handler.onUnreadable("schemaId=" + header.schemaId() + " templateId=" + header.templateId() + " version="
                     + header.version() + " length=" + length);
         }
     }
@@ -92,7 +92,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (verdict != Verdict.ACCEPTED && verdict != Verdict.DUPLICATE) {
             return false;
         }
-        answers.onWriteAccepted(
+        handler.onWriteAccepted(
                 buffer.getInt(body + WriteAcceptedDecoder.handleEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
                 buffer.getLong(body + WriteAcceptedDecoder.tokenEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
                 buffer.getLong(body + WriteAcceptedDecoder.sequenceEncodingOffset(), WriteAcceptedDecoder.BYTE_ORDER),
@@ -111,7 +111,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (verdict == null || verdict.isSuccess()) {
             return false;
         }
-        answers.onWriteRefused(
+        handler.onWriteRefused(
                 refused.handle(),
                 refused.token(),
                 refused.sequence(),
@@ -130,7 +130,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (welcome.payloadLengthMax() <= 0 || welcome.answersPendingMax() <= 0) {
             return false;
         }
-        answers.onWelcome(
+        handler.onWelcome(
                 welcome.correlationId(),
                 welcome.journalId(),
                 welcome.generation(),
@@ -144,7 +144,7 @@ final class ResponseDecoder implements FragmentHandler {
             return false;
         }
         opened.wrap(buffer, body, header.blockLength(), header.version());
-        answers.onOpened(
+        handler.onOpened(
                 opened.correlationId(),
                 opened.handle(),
                 opened.token(),
@@ -166,7 +166,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (verdict == null || verdict.isSuccess()) {
             return false;
         }
-        answers.onOpenRefused(
+        handler.onOpenRefused(
                 openRefused.correlationId(),
                 verdict,
                 openRefused.fenceToken(),
@@ -185,7 +185,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (payloadLength < 0 || payloadLength > bodyLength - lengthFieldEnd) {
             return false;
         }
-        answers.onLastRecord(
+        handler.onLastRecord(
                 lastRecord.correlationId(),
                 lastRecord.token(),
                 lastRecord.sequence(),
@@ -207,7 +207,7 @@ final class ResponseDecoder implements FragmentHandler {
         if (verdict == null || verdict.isSuccess()) {
             return false;
         }
-        answers.onRequestRefused(requestRefused.correlationId(), requestRefused.templateId(), verdict);
+        handler.onRequestRefused(requestRefused.correlationId(), requestRefused.templateId(), verdict);
         return true;
     }
 }

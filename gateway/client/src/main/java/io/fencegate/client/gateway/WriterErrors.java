@@ -69,7 +69,7 @@ public final class WriterErrors {
     /** Returns a timeout before which nothing was sent. {@code what} names what was not sent. */
     public static FencegateException unsent(final String what, final Grant grant, final GatewayLink gateway) {
         return NotReachableException.ofGateway(
-                "unreachable=gateway unsent=" + what + " resource=" + grant.resource() + gateway.noLeader(),
+                "unreachable=gateway unsent=" + what + " resource=" + grant.resource() + gateway.noLeaderReport(),
                 gateway.lastError());
     }
 
@@ -81,7 +81,7 @@ public final class WriterErrors {
                 writer.grant().token(),
                 sequence,
                 Math.max(sequence, writer.life().doubtLast()),
-                gateway.noLeader(),
+                gateway.noLeaderReport(),
                 gateway.lastError());
     }
 

@@ -49,19 +49,19 @@ public final class AccessCalls {
     private AccessRules tryRules() {
         final List<AccessRule> rules = new ArrayList<>();
         long revision = -1;
-        LeaseAnswer answer;
+        LeaseAnswer response;
         do {
             final int from = rules.size();
-            answer = calls.call(requestId -> LeaseCommand.describeAccess(clientId, requestId, from));
-            if (answer.verdict() != null) {
-                throw Refusals.of("", 0, answer);
+            response = calls.call(requestId -> LeaseCommand.describeAccess(clientId, requestId, from));
+            if (response.verdict() != null) {
+                throw Refusals.of("", 0, response);
             }
-            if (revision >= 0 && answer.revision() != revision) {
+            if (revision >= 0 && response.revision() != revision) {
                 return null;
             }
-            revision = answer.revision();
-            rules.addAll(answer.rules());
-        } while (answer.hasMore() && !answer.rules().isEmpty());
+            revision = response.revision();
+            rules.addAll(response.rules());
+        } while (response.hasMore() && !response.rules().isEmpty());
         return new AccessRules(revision, rules);
     }
 
@@ -100,11 +100,11 @@ public final class AccessCalls {
         if (!rule.isSound()) {
             throw new LeaseRefusedException(LeaseVerdict.BAD_RULE, rule.prefix(), 0);
         }
-        final LeaseAnswer answer =
+        final LeaseAnswer response =
                 calls.call(requestId -> LeaseCommand.changeAccess(clientId, requestId, revision, isAllowed, rule));
-        if (answer.verdict() != null) {
-            throw Refusals.of(rule.prefix(), 0, answer);
+        if (response.verdict() != null) {
+            throw Refusals.of(rule.prefix(), 0, response);
         }
-        return answer.revision();
+        return response.revision();
     }
 }

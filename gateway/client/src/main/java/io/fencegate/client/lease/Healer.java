@@ -45,7 +45,7 @@ public final class Healer {
     public Lease heal(final Grant grant, final FencedException refusal) {
         handles.thread().enterAlone();
         try {
-            final PendingHeal pending = begin(grant, refusal);
+            final PendingHeal pending = start(grant, refusal);
             handles.waits().heal(pending);
             return pending.lease();
         } finally {
@@ -66,13 +66,13 @@ public final class Healer {
         final boolean isOutermost = handles.thread().enter();
         try {
             handles.checkRoom(PendingHeal.class, LeaseHandles.HEALS_MAX);
-            return begin(grant, refusal);
+            return start(grant, refusal);
         } finally {
             handles.thread().exit(isOutermost);
         }
     }
 
-    private PendingHeal begin(final Grant grant, final FencedException refusal) {
+    private PendingHeal start(final Grant grant, final FencedException refusal) {
         final boolean isOfGrant = refusal.resource().equals(grant.resource()) && refusal.token() == grant.token();
         if (!isOfGrant || refusal.fenceToken() == 0) {
             throw new IllegalArgumentException(
@@ -100,10 +100,10 @@ public final class Healer {
         }
         final LeaseCommand raise =
                 LeaseCommand.raiseFloor(clientId, handles.nextRequestId(), "", new Fence(token, 0, 0));
-        final LeaseAnswer answer = handles.call(raise);
-        if (answer.verdict() != LeaseVerdict.FLOOR_RAISED && answer.verdict() != LeaseVerdict.FLOOR_KEPT) {
-            throw Refusals.of("", token, answer);
+        final LeaseAnswer response = handles.call(raise);
+        if (response.verdict() != LeaseVerdict.FLOOR_RAISED && response.verdict() != LeaseVerdict.FLOOR_KEPT) {
+            throw Refusals.of("", token, response);
         }
-        return new Floor(answer.verdict() == LeaseVerdict.FLOOR_RAISED, answer.termOffset());
+        return new Floor(response.verdict() == LeaseVerdict.FLOOR_RAISED, response.termOffset());
     }
 }

@@ -28,7 +28,7 @@ public final class KeyCalls {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public LiveKeys live() {
-        return answer(LeaseCommand.describeKeys(clientId, handles.nextRequestId()), "keys");
+        return call(LeaseCommand.describeKeys(clientId, handles.nextRequestId()), "keys");
     }
 
     /**
@@ -40,16 +40,16 @@ public final class KeyCalls {
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public LiveKeys change(final KeyChange change) {
-        return answer(
+        return call(
                 LeaseCommand.changeKey(clientId, handles.nextRequestId(), change),
                 String.format("key/%016x", change.fingerprint()));
     }
 
-    private LiveKeys answer(final LeaseCommand command, final String what) {
-        final LeaseAnswer answer = handles.call(command);
-        if (answer.verdict() != null) {
-            throw Refusals.of(what, 0, answer);
+    private LiveKeys call(final LeaseCommand command, final String subject) {
+        final LeaseAnswer response = handles.call(command);
+        if (response.verdict() != null) {
+            throw Refusals.of(subject, 0, response);
         }
-        return answer.keys();
+        return response.keys();
     }
 }

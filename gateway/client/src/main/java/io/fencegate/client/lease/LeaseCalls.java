@@ -82,35 +82,35 @@ public final class LeaseCalls implements AutoCloseable {
     /**
      * Creates an instance that connects on first use.
      *
-     * @param place the sequencer's address and the caller's identity
+     * @param context the sequencer's address and the caller's identity
      * @param times the timeouts
      * @param link the media driver connection
      * @param timer the timer of blocking calls
      */
-    public LeaseCalls(final Place place, final CallTimes times, final AeronLink link, final CallTimer timer) {
-        this(place, times, link, timer, false);
+    public LeaseCalls(final Place context, final CallTimes times, final AeronLink link, final CallTimer timer) {
+        this(context, times, link, timer, false);
     }
 
     /**
      * Creates an instance that connects on first use.
      *
-     * @param place the sequencer's address and the caller's identity
+     * @param context the sequencer's address and the caller's identity
      * @param times the timeouts
      * @param link the media driver connection
      * @param timer the timer of blocking calls
      * @param isSoleHolder whether no other client acquires with this clientId
      */
     public LeaseCalls(
-            final Place place,
+            final Place context,
             final CallTimes times,
             final AeronLink link,
             final CallTimer timer,
             final boolean isSoleHolder) {
-        this.clientId = place.clientId();
-        this.access = new AccessCalls(this, place.clientId());
+        this.clientId = context.clientId();
+        this.access = new AccessCalls(this, context.clientId());
         final SequencerLink.Settings settings = new SequencerLink.Settings(
-                place.ingressEndpoints(), place.egressChannel(), place.login(), clientId, place.label(), times);
-        this.handles = new LeaseHandles(new SequencerLink(settings, link, place.chance()), place, timer, isSoleHolder);
+                context.ingressEndpoints(), context.egressChannel(), context.login(), clientId, context.label(), times);
+        this.handles = new LeaseHandles(new SequencerLink(settings, link, context.chance()), context, timer, isSoleHolder);
     }
 
     /**
@@ -169,12 +169,12 @@ public final class LeaseCalls implements AutoCloseable {
      */
     public Lease renew(final Grant grant, final long ttlMs) {
         final LeaseCommand renew = LeaseCommand.renew(handles.nextRequestId(), grant, ttlMs);
-        final LeaseAnswer answer = handles.call(renew);
-        Refusals.check(grant, answer, LeaseVerdict.RENEWED);
+        final LeaseAnswer response = handles.call(renew);
+        Refusals.check(grant, response, LeaseVerdict.RENEWED);
         final Grant renewed =
-                new Grant(grant.resource(), answer.token(), grant.clientId(), answer.ttlMs(), answer.seal());
+                new Grant(grant.resource(), response.token(), grant.clientId(), response.ttlMs(), response.seal());
         handles.onRenewed(renewed);
-        return new Lease(renewed, answer.remainingMs(), renew.pace().firstSentNs());
+        return new Lease(renewed, response.remainingMs(), renew.pace().firstSentNs());
     }
 
     /**
@@ -246,11 +246,11 @@ public final class LeaseCalls implements AutoCloseable {
      */
     public LeaseState describe(final String resource) {
         Refusals.checkName(resource);
-        final LeaseAnswer answer = handles.call(LeaseCommand.describe(clientId, handles.nextRequestId(), resource));
-        if (answer.verdict() != null) {
-            throw Refusals.of(resource, 0, answer);
+        final LeaseAnswer response = handles.call(LeaseCommand.describe(clientId, handles.nextRequestId(), resource));
+        if (response.verdict() != null) {
+            throw Refusals.of(resource, 0, response);
         }
-        return answer.state();
+        return response.state();
     }
 
     /**
@@ -265,21 +265,21 @@ public final class LeaseCalls implements AutoCloseable {
             throw new LeaseRefusedException(LeaseVerdict.LEASE_LOST, resource, 0);
         }
         final long token = held.token();
-        final LeaseAnswer answer =
+        final LeaseAnswer response =
                 handles.call(LeaseCommand.revoke(clientId, handles.nextRequestId(), resource, token));
-        if (answer.verdict() == LeaseVerdict.LEASE_LOST) {
-            final LeaseEnd end = answer.end();
+        if (response.verdict() == LeaseVerdict.LEASE_LOST) {
+            final LeaseEnd end = response.end();
             throw new LeaseLostException(
-                    new LeaseLoss(resource, token, end, answer.token(), answer.holder()), answer.holderIdentity());
+                    new LeaseLoss(resource, token, end, response.token(), response.holder()), response.holderIdentity());
         }
-        if (answer.verdict() != LeaseVerdict.REVOKED) {
-            throw Refusals.of(resource, token, answer);
+        if (response.verdict() != LeaseVerdict.REVOKED) {
+            throw Refusals.of(resource, token, response);
         }
         return new Revocation(
-                new Grant(resource, answer.token(), clientId, held.ttlMs(), answer.seal()),
-                answer.state().token(),
-                answer.state().holder(),
-                answer.state().identity());
+                new Grant(resource, response.token(), clientId, held.ttlMs(), response.seal()),
+                response.state().token(),
+                response.state().holder(),
+                response.state().identity());
     }
 
     /**
@@ -293,12 +293,12 @@ public final class LeaseCalls implements AutoCloseable {
         final List<HeldLease> leases = new ArrayList<>();
         String last = "";
         while (last != null) {
-            final LeaseAnswer answer = handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
-            if (answer.verdict() != null) {
-                throw Refusals.of(prefix, 0, answer);
+            final LeaseAnswer response = handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
+            if (response.verdict() != null) {
+                throw Refusals.of(prefix, 0, response);
             }
-            leases.addAll(answer.page());
-            last = answer.pageLast();
+            leases.addAll(response.page());
+            last = response.pageLast();
         }
         return leases;
     }

@@ -41,12 +41,12 @@ final class LeaseHandles implements AutoCloseable {
     private Throwable thrown;
 
     LeaseHandles(
-            final SequencerLink link, final LeaseCalls.Place place, final CallTimer timer, final boolean isSoleHolder) {
+            final SequencerLink link, final LeaseCalls.Place context, final CallTimer timer, final boolean isSoleHolder) {
         this.link = link;
         this.abandoned = new AbandonedAcquires(isSoleHolder);
         this.waits = new LeaseWaits(this, timer);
-        this.thread = place.thread();
-        this.renewed = place.renewed();
+        this.thread = context.thread();
+        this.renewed = context.renewed();
     }
 
     /** Runs one duty cycle, and then throws what a listener has thrown. */
@@ -101,7 +101,7 @@ final class LeaseHandles implements AutoCloseable {
     LeaseAnswer call(final LeaseCommand command) {
         thread.enterAlone();
         try {
-            engine().begin(command, System.nanoTime());
+            engine().start(command, System.nanoTime());
             waits.command(command);
             return command.answer();
         } finally {

@@ -39,7 +39,7 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
         int workCount = 0;
         final LeaseCommand watch = isClosed || handles.engine().session().isFull() ? null : session.next();
         if (watch != null) {
-            handles.engine().beginWithoutDeadline(watch, System.nanoTime());
+            handles.engine().startWithoutDeadline(watch, System.nanoTime());
             workCount++;
         }
         while (!isClosed) {
@@ -104,7 +104,7 @@ public final class LeaseWatch implements LeaseTask, AutoCloseable {
             handles.engine().session().forget(session.command());
         }
         if (session.isKnown()) {
-            handles.engine().begin(session.unwatch(handles.nextRequestId()), System.nanoTime());
+            handles.engine().start(session.unwatch(handles.nextRequestId()), System.nanoTime());
         }
     }
 }

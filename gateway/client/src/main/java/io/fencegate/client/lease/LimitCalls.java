@@ -29,7 +29,7 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the sequencer does not respond within the call timeout
      */
     public SequencerLimits now() {
-        return answer(requestId -> LeaseCommand.describeLimits(clientId, requestId));
+        return call(requestId -> LeaseCommand.describeLimits(clientId, requestId));
     }
 
     /**
@@ -43,14 +43,14 @@ public final class LimitCalls {
      * @throws io.fencegate.client.error.NotReachableException if the call times out; the change may have been applied
      */
     public SequencerLimits change(final SequencerLimits wanted) {
-        return answer(requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted));
+        return call(requestId -> LeaseCommand.changeLimits(clientId, requestId, wanted));
     }
 
-    private SequencerLimits answer(final LongFunction<LeaseCommand> command) {
-        final LeaseAnswer answer = calls.call(command);
-        if (answer.verdict() != null) {
-            throw Refusals.of("", 0, answer);
+    private SequencerLimits call(final LongFunction<LeaseCommand> command) {
+        final LeaseAnswer response = calls.call(command);
+        if (response.verdict() != null) {
+            throw Refusals.of("", 0, response);
         }
-        return answer.limits();
+        return response.limits();
     }
 }

@@ -21,7 +21,7 @@ public final class PendingDescribe {
         Refusals.checkName(resource);
         link = calls.link();
         command = LeaseCommand.describe(clientId, link.engine().requestIds().next(), resource);
-        link.engine().begin(command, System.nanoTime());
+        link.engine().start(command, System.nanoTime());
     }
 
     /**

@@ -23,7 +23,7 @@ import org.agrona.CloseHelper;
  * <p>Used on the client's thread. Aeron's conductor thread reports its errors here, and none of them stops the process.
  */
 public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long PROBE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long HEARTBEAT_STALE_MS = TimeUnit.SECONDS.toMillis(3);
 
     private final String aeronDirectoryName;
@@ -34,7 +34,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
     private long staleSeenNs;
     private Aeron aeron;
     private DriverProbe driver;
-    private long lookedNs;
+    private long probedNs;
     private volatile Throwable lastError;
     private volatile boolean hasConductorDied;
 
@@ -56,7 +56,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         this.thread = thread;
         this.aeronDirectoryName = aeronDirectoryName;
         this.driverTimeoutMs = Math.max(HEARTBEAT_STALE_MS, TimeUnit.NANOSECONDS.toMillis(driverTimeoutNs));
-        this.lookedNs = System.nanoTime() - LOOK_INTERVAL_NS;
+        this.probedNs = System.nanoTime() - PROBE_INTERVAL_NS;
     }
 
     /** Returns a live Aeron client, connecting if needed, or null with the cause in {@link #lastError()}. */
@@ -65,7 +65,7 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         if (aeron != null && isLost()) {
             disconnect();
         }
-        if (aeron == null && isLookDue()) {
+        if (aeron == null && isProbeDue()) {
             connect();
         }
         return aeron;
@@ -95,17 +95,17 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
         return created;
     }
 
-    private boolean isLookDue() {
+    private boolean isProbeDue() {
         final long nowNs = System.nanoTime();
-        if (nowNs - lookedNs < LOOK_INTERVAL_NS) {
+        if (nowNs - probedNs < PROBE_INTERVAL_NS) {
             return false;
         }
-        lookedNs = nowNs;
+        probedNs = nowNs;
         return true;
     }
 
     private boolean isReplaced() {
-        if (driver.heartbeatAgeMs() < HEARTBEAT_STALE_MS || !isLookDue()) {
+        if (driver.heartbeatAgeMs() < HEARTBEAT_STALE_MS || !isProbeDue()) {
             return false;
         }
         try (DriverProbe found = DriverProbe.open(aeronDirectoryName)) {
@@ -154,9 +154,9 @@ public final class AeronLink implements Supplier<Aeron>, AutoCloseable {
             return true;
         }
         final long beforeMs = staleHeartbeatMs;
-        final boolean isRecent = TimeUnit.NANOSECONDS.toMillis(lookedNs - staleSeenNs) < driverTimeoutMs;
+        final boolean isRecent = TimeUnit.NANOSECONDS.toMillis(probedNs - staleSeenNs) < driverTimeoutMs;
         staleHeartbeatMs = found.heartbeatMs();
-        staleSeenNs = lookedNs;
+        staleSeenNs = probedNs;
         return isRecent && beforeMs > 0 && staleHeartbeatMs > beforeMs;
     }
 

@@ -15,27 +15,27 @@ public final class CallTimer {
 
     private final IdleStrategy idleStrategy;
     private final PatientClock clock = new PatientClock(System.nanoTime());
-    private final IntSupplier aside;
+    private final IntSupplier otherWork;
     private long deadlineNs;
     private long realNs;
 
     /**
      * Creates a timer with the default idle strategy.
      *
-     * @param aside runs the client's other work, and returns the work count
+     * @param otherWork runs the client's other work, and returns the work count
      */
-    public CallTimer(final IntSupplier aside) {
-        this(aside, new ResponseIdleStrategy());
+    public CallTimer(final IntSupplier otherWork) {
+        this(otherWork, new ResponseIdleStrategy());
     }
 
     /**
      * Creates a timer.
      *
-     * @param aside runs the client's other work, and returns the work count
+     * @param otherWork runs the client's other work, and returns the work count
      * @param idleStrategy a strategy that nothing else uses
      */
-    public CallTimer(final IntSupplier aside, final IdleStrategy idleStrategy) {
-        this.aside = aside;
+    public CallTimer(final IntSupplier otherWork, final IdleStrategy idleStrategy) {
+        this.otherWork = otherWork;
         this.idleStrategy = idleStrategy;
     }
 
@@ -63,6 +63,6 @@ public final class CallTimer {
 
     /** Runs the client's other work, and idles if that and the caller's {@code workCount} are both 0. */
     public void idle(final int workCount) {
-        idleStrategy.idle(workCount + aside.getAsInt());
+        idleStrategy.idle(workCount + otherWork.getAsInt());
     }
 }

@@ -29,10 +29,10 @@ final class AccessAdapter {
         }
         access.wrap(body, 0, blockLength, version);
         final LeaseAnswer changed = session.due(CommandKind.CHANGE_ACCESS, access.clientId(), access.requestId());
-        final LeaseAnswer answer = changed != null
+        final LeaseAnswer response = changed != null
                 ? changed
                 : session.due(CommandKind.DESCRIBE_ACCESS, access.clientId(), access.requestId());
-        if (answer == null) {
+        if (response == null) {
             return;
         }
         final long revision = access.revision();
@@ -43,6 +43,6 @@ final class AccessAdapter {
             final String principal = rule.principal();
             rules.add(new AccessRule(principal, rule.prefix(), rights));
         }
-        answer.onAccess(revision, rules, hasMore);
+        response.onAccess(revision, rules, hasMore);
     }
 }

@@ -48,10 +48,10 @@ public final class CommandPublisher {
     private final ChangeLimitsEncoder changeLimits = new ChangeLimitsEncoder();
 
     /** Sends a command, whose names must be valid. Returns false if the sink did not accept it. */
-    public boolean send(final LeaseCommand command, final CommandOutlet outlet) {
+    public boolean send(final LeaseCommand command, final CommandOutlet sink) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(command);
         SchemaHistory.WIRE.stamp(buffer);
-        return outlet.offer(buffer, 0, length) > 0;
+        return sink.offer(buffer, 0, length) > 0;
     }
 
     private int encode(final LeaseCommand command) {

@@ -128,9 +128,9 @@ public final class EgressAdapter {
             return;
         }
         granted.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.ACQUIRE, granted.clientId(), granted.requestId());
-        if (answer != null) {
-            answer.onHeld(
+        final LeaseAnswer response = session.due(CommandKind.ACQUIRE, granted.clientId(), granted.requestId());
+        if (response != null) {
+            response.onHeld(
                     LeaseVerdict.GRANTED, granted.token(), granted.seal(), granted.ttlMs(), granted.remainingMs());
         }
     }
@@ -140,9 +140,9 @@ public final class EgressAdapter {
             return;
         }
         queued.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.ACQUIRE, queued.clientId(), queued.requestId());
-        if (answer != null) {
-            answer.onQueued(queued.place());
+        final LeaseAnswer response = session.due(CommandKind.ACQUIRE, queued.clientId(), queued.requestId());
+        if (response != null) {
+            response.onQueued(queued.place());
         }
     }
 
@@ -151,10 +151,10 @@ public final class EgressAdapter {
             return;
         }
         denied.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.ACQUIRE, denied.clientId(), denied.requestId());
-        if (answer != null) {
-            answer.onDenied(denied.token(), denied.holder(), denied.remainingMs());
-            answer.onHolderIdentity(identities.of(denied.holder()));
+        final LeaseAnswer response = session.due(CommandKind.ACQUIRE, denied.clientId(), denied.requestId());
+        if (response != null) {
+            response.onDenied(denied.token(), denied.holder(), denied.remainingMs());
+            response.onHolderIdentity(identities.of(denied.holder()));
         }
     }
 
@@ -163,9 +163,9 @@ public final class EgressAdapter {
             return;
         }
         renewed.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.RENEW, renewed.clientId(), renewed.requestId());
-        if (answer != null) {
-            answer.onHeld(
+        final LeaseAnswer response = session.due(CommandKind.RENEW, renewed.clientId(), renewed.requestId());
+        if (response != null) {
+            response.onHeld(
                     LeaseVerdict.RENEWED, renewed.token(), renewed.seal(), renewed.ttlMs(), renewed.remainingMs());
         }
     }
@@ -176,14 +176,14 @@ public final class EgressAdapter {
         }
         refused.wrap(body, 0, blockLength, header.version());
         final LeaseVerdict verdict = LeaseVerdict.ofCode(refused.verdict());
-        final LeaseAnswer answer = verdict == null ? null : session.due(null, refused.clientId(), refused.requestId());
-        if (answer != null && verdict == LeaseVerdict.NOT_FOUNDED) {
-            answer.onNotFounded();
-        } else if (answer != null) {
+        final LeaseAnswer response = verdict == null ? null : session.due(null, refused.clientId(), refused.requestId());
+        if (response != null && verdict == LeaseVerdict.NOT_FOUNDED) {
+            response.onNotFounded();
+        } else if (response != null) {
             final LeaseEnd end = LeaseEnd.ofCode(refused.reason());
-            answer.onRefused(
+            response.onRefused(
                     verdict, refused.currentToken(), refused.currentHolder(), end == null ? LeaseEnd.UNKNOWN : end);
-            answer.onHolderIdentity(identities.of(refused.currentHolder()));
+            response.onHolderIdentity(identities.of(refused.currentHolder()));
         }
     }
 
@@ -192,9 +192,9 @@ public final class EgressAdapter {
             return;
         }
         released.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.RELEASE, released.clientId(), released.requestId());
-        if (answer != null) {
-            answer.onDone(LeaseVerdict.RELEASED);
+        final LeaseAnswer response = session.due(CommandKind.RELEASE, released.clientId(), released.requestId());
+        if (response != null) {
+            response.onDone(LeaseVerdict.RELEASED);
         }
     }
 
@@ -204,8 +204,8 @@ public final class EgressAdapter {
             return;
         }
         leases.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.LIST, leases.clientId(), leases.requestId());
-        if (answer == null) {
+        final LeaseAnswer response = session.due(CommandKind.LIST, leases.clientId(), leases.requestId());
+        if (response == null) {
             return;
         }
         final boolean hasMore = leases.more() == 1;
@@ -217,7 +217,7 @@ public final class EgressAdapter {
             final int waiters = lease.waiters();
             page.add(new HeldLease(lease.resource(), holder, token, remainingMs, waiters, identities.of(holder)));
         }
-        answer.onPage(page, hasMore ? leases.last() : null);
+        response.onPage(page, hasMore ? leases.last() : null);
     }
 
     private void onWaitCancelled(final int blockLength) {
@@ -225,10 +225,10 @@ public final class EgressAdapter {
             return;
         }
         waitCancelled.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer =
+        final LeaseAnswer response =
                 session.due(CommandKind.CANCEL_WAIT, waitCancelled.clientId(), waitCancelled.requestId());
-        if (answer != null) {
-            answer.onDone(LeaseVerdict.CANCELLED);
+        if (response != null) {
+            response.onDone(LeaseVerdict.CANCELLED);
         }
     }
 
@@ -237,11 +237,11 @@ public final class EgressAdapter {
             return;
         }
         revoked.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.REVOKE, revoked.clientId(), revoked.requestId());
-        if (answer != null) {
+        final LeaseAnswer response = session.due(CommandKind.REVOKE, revoked.clientId(), revoked.requestId());
+        if (response != null) {
             final long token = revoked.revokedToken();
             final long holder = revoked.revokedHolder();
-            answer.onRevoked(
+            response.onRevoked(
                     revoked.token(),
                     revoked.seal(),
                     new LeaseState(revoked.resource(), holder, token, 0, 0, 0, identities.of(holder)));
@@ -253,10 +253,10 @@ public final class EgressAdapter {
             return;
         }
         floorRaised.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer =
+        final LeaseAnswer response =
                 session.due(CommandKind.RAISE_FLOOR, floorRaised.clientId(), floorRaised.requestId());
-        if (answer != null) {
-            answer.onFloor(LeaseVerdict.FLOOR_RAISED, floorRaised.termOffset());
+        if (response != null) {
+            response.onFloor(LeaseVerdict.FLOOR_RAISED, floorRaised.termOffset());
         }
     }
 
@@ -265,9 +265,9 @@ public final class EgressAdapter {
             return;
         }
         floorKept.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.RAISE_FLOOR, floorKept.clientId(), floorKept.requestId());
-        if (answer != null) {
-            answer.onFloor(LeaseVerdict.FLOOR_KEPT, floorKept.termOffset());
+        final LeaseAnswer response = session.due(CommandKind.RAISE_FLOOR, floorKept.clientId(), floorKept.requestId());
+        if (response != null) {
+            response.onFloor(LeaseVerdict.FLOOR_KEPT, floorKept.termOffset());
         }
     }
 
@@ -276,9 +276,9 @@ public final class EgressAdapter {
             return;
         }
         described.wrap(body, 0, blockLength, header.version());
-        final LeaseAnswer answer = session.due(CommandKind.DESCRIBE, described.clientId(), described.requestId());
-        if (answer != null) {
-            answer.onDescribed(new LeaseState(
+        final LeaseAnswer response = session.due(CommandKind.DESCRIBE, described.clientId(), described.requestId());
+        if (response != null) {
+            response.onDescribed(new LeaseState(
                     described.resource(),
                     described.holder(),
                     described.token(),
@@ -294,13 +294,13 @@ public final class EgressAdapter {
             return;
         }
         keys.wrap(body, 0, blockLength, header.version());
-        LeaseAnswer answer = session.due(CommandKind.DESCRIBE_KEYS, keys.clientId(), keys.requestId());
-        if (answer == null) {
-            answer = session.due(CommandKind.CHANGE_KEY, keys.clientId(), keys.requestId());
+        LeaseAnswer response = session.due(CommandKind.DESCRIBE_KEYS, keys.clientId(), keys.requestId());
+        if (response == null) {
+            response = session.due(CommandKind.CHANGE_KEY, keys.clientId(), keys.requestId());
         }
-        if (answer != null) {
+        if (response != null) {
             final List<Long> live = new ArrayList<>(List.of(keys.newest(), keys.older()));
-            answer.onKeys(new LiveKeys(
+            response.onKeys(new LiveKeys(
                     keys.revision(), live.subList(0, Math.min(live.size(), keys.live())), keys.retirementPosition()));
         }
     }
@@ -310,12 +310,12 @@ public final class EgressAdapter {
             return;
         }
         limits.wrap(body, 0, blockLength, header.version());
-        LeaseAnswer answer = session.due(CommandKind.DESCRIBE_LIMITS, limits.clientId(), limits.requestId());
-        if (answer == null) {
-            answer = session.due(CommandKind.CHANGE_LIMITS, limits.clientId(), limits.requestId());
+        LeaseAnswer response = session.due(CommandKind.DESCRIBE_LIMITS, limits.clientId(), limits.requestId());
+        if (response == null) {
+            response = session.due(CommandKind.CHANGE_LIMITS, limits.clientId(), limits.requestId());
         }
-        if (answer != null) {
-            answer.onLimits(
+        if (response != null) {
+            response.onLimits(
                     new SequencerLimits(limits.revision(), LeaseLimit.all(limit -> limits.values(limit.code() - 1))));
         }
     }

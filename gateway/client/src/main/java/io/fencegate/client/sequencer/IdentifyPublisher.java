@@ -28,8 +28,8 @@ public final class IdentifyPublisher {
     }
 
     /** Sends the message unless it was sent in this epoch, and returns whether commands may follow. */
-    public boolean ensureSent(final long epoch, final CommandOutlet outlet) {
-        if (sentEpoch != epoch && outlet.offer(message, 0, length) > 0) {
+    public boolean ensureSent(final long epoch, final CommandOutlet sink) {
+        if (sentEpoch != epoch && sink.offer(message, 0, length) > 0) {
             sentEpoch = epoch;
         }
         return sentEpoch == epoch;

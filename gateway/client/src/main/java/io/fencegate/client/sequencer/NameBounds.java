@@ -21,7 +21,7 @@ final class NameBounds {
 
     /** Whether this many names after the block lie within the body. */
     boolean hasWholeNames(final DirectBuffer body, final int blockLength, final int names) {
-        return behindNames(body, blockLength, names) <= body.capacity();
+        return endOfNames(body, blockLength, names) <= body.capacity();
     }
 
     /** Whether a page's group, every name in it, and the names after it lie within the body. */
@@ -30,7 +30,7 @@ final class NameBounds {
             final int blockLength,
             final int entryBlockLength,
             final int namesPerEntry,
-            final int namesBehind) {
+            final int trailingNames) {
         int position = blockLength + GroupSizeEncodingDecoder.ENCODED_LENGTH;
         if (position > body.capacity()) {
             return false;
@@ -38,14 +38,14 @@ final class NameBounds {
         groupSize.wrap(body, blockLength);
         boolean isWhole = groupSize.blockLength() >= entryBlockLength;
         for (int i = 0; i < groupSize.numInGroup() && isWhole; i++) {
-            position = behindNames(body, position + groupSize.blockLength(), namesPerEntry);
+            position = endOfNames(body, position + groupSize.blockLength(), namesPerEntry);
             isWhole = position <= body.capacity();
         }
-        return isWhole && behindNames(body, position, namesBehind) <= body.capacity();
+        return isWhole && endOfNames(body, position, trailingNames) <= body.capacity();
     }
 
     /** Returns the offset after the names, which is past the end of the body if they are truncated. */
-    private int behindNames(final DirectBuffer body, final int offset, final int names) {
+    private int endOfNames(final DirectBuffer body, final int offset, final int names) {
         int position = offset;
         for (int i = 0; i < names && position <= body.capacity(); i++) {
             final int start = position + NameEncodingDecoder.varDataEncodingOffset();

@@ -16,26 +16,26 @@ public final class Refusals {
     private Refusals() {}
 
     /** Returns the exception for a refused command. */
-    public static LeaseRefusedException of(final String resource, final long token, final LeaseAnswer answer) {
-        return switch (answer.verdict()) {
+    public static LeaseRefusedException of(final String resource, final long token, final LeaseAnswer response) {
+        return switch (response.verdict()) {
             case DENIED ->
                 new DeniedException(
-                        resource, answer.token(), answer.holder(), answer.remainingMs(), answer.holderIdentity());
+                        resource, response.token(), response.holder(), response.remainingMs(), response.holderIdentity());
             case WAIT_TIMED_OUT ->
-                new WaitTimedOutException(resource, answer.token(), answer.holder(), answer.holderIdentity());
+                new WaitTimedOutException(resource, response.token(), response.holder(), response.holderIdentity());
             case WAIT_CANCELLED -> new WaitCancelledException(resource);
             case LEASE_LOST ->
                 new LeaseLostException(
-                        new LeaseLoss(resource, token, answer.end(), answer.token(), answer.holder()),
-                        answer.holderIdentity());
-            default -> new LeaseRefusedException(answer.verdict(), resource, answer.token());
+                        new LeaseLoss(resource, token, response.end(), response.token(), response.holder()),
+                        response.holderIdentity());
+            default -> new LeaseRefusedException(response.verdict(), resource, response.token());
         };
     }
 
     /** Throws unless the response to a holder's command has the expected verdict. */
-    public static void check(final Grant grant, final LeaseAnswer answer, final LeaseVerdict expected) {
-        if (answer.verdict() != expected) {
-            throw of(grant.resource(), grant.token(), answer);
+    public static void check(final Grant grant, final LeaseAnswer response, final LeaseVerdict expected) {
+        if (response.verdict() != expected) {
+            throw of(grant.resource(), grant.token(), response);
         }
     }
 

@@ -115,7 +115,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
 
     private int pollConnect(final long nowNs) {
         if (connecting == null) {
-            return backoff.mayTry(nowNs) ? begin(nowNs) : 0;
+            return backoff.mayTry(nowNs) ? startConnect(nowNs) : 0;
         }
         cluster = connecting.poll();
         if (cluster != null) {
@@ -137,10 +137,10 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
         return 0;
     }
 
-    private int begin(final long nowNs) {
+    private int startConnect(final long nowNs) {
         final Aeron live = aeron.get();
-        final String answers = live == null ? null : egressChannel.poll();
-        if (answers == null) {
+        final String responseChannel = live == null ? null : egressChannel.poll();
+        if (responseChannel == null) {
             return 0;
         }
         if (isConnectTimerRunning) {
@@ -160,7 +160,7 @@ public final class SequencerConnection implements CommandOutlet, AutoCloseable {
                 .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS)
                 .ingressChannel("aeron:udp?term-length=128k")
                 .ingressEndpoints(ingressEndpoints)
-                .egressChannel(answers)
+                .egressChannel(responseChannel)
                 .egressListener(egress));
         return 1;
     }

@@ -34,9 +34,9 @@ final class WatchAdapter {
             return;
         }
         watching.wrap(body, 0, blockLength, version);
-        final LeaseAnswer answer = session.due(CommandKind.WATCH, watching.clientId(), watching.requestId());
-        if (answer != null) {
-            answer.onWatching(watching.revision());
+        final LeaseAnswer response = session.due(CommandKind.WATCH, watching.clientId(), watching.requestId());
+        if (response != null) {
+            response.onWatching(watching.revision());
         }
     }
 
@@ -75,9 +75,9 @@ final class WatchAdapter {
             return;
         }
         unwatched.wrap(body, 0, blockLength, version);
-        final LeaseAnswer answer = session.due(CommandKind.UNWATCH, unwatched.clientId(), unwatched.requestId());
-        if (answer != null) {
-            answer.onDone(LeaseVerdict.CANCELLED);
+        final LeaseAnswer response = session.due(CommandKind.UNWATCH, unwatched.clientId(), unwatched.requestId());
+        if (response != null) {
+            response.onDone(LeaseVerdict.CANCELLED);
         }
     }
 }

@@ -29,7 +29,7 @@ class GatewayLoginTest {
                         .verdict()));
         final UnsafeBuffer message = new UnsafeBuffer(new byte[128]);
         if (asksForLogin) {
-            login.begin(Verdict.LOGIN_REQUIRED);
+            login.start(Verdict.LOGIN_REQUIRED);
             new LoginAcceptedEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
             login.onFragment(message, 0, MessageHeaderEncoder.ENCODED_LENGTH, null);
         }
@@ -37,6 +37,6 @@ class GatewayLoginTest {
         login.onFragment(message, 0, message.capacity(), null);
 
         assertEquals(List.of(Verdict.WRONG_CREDENTIALS.code()), verdicts);
-        assertTrue(login.isUnderWay(), "no request may be sent");
+        assertTrue(login.isInProgress(), "no request may be sent");
     }
 }

@@ -192,7 +192,7 @@ class ResponseDecoderTest {
     }
 
     /** Keeps what it was told as lines. */
-    private static final class Lines implements GatewayAnswers {
+    private static final class Lines implements GatewayResponseHandler {
         private final List<String> told = new ArrayList<>();
 
         @Override

@@ -10,7 +10,7 @@ public final class AnswerFuzz {
     /** Called by Jazzer. @param bytes any message */
     public static void fuzzerTestOneInput(final byte[] bytes) {
         final Listener listener = new Listener();
-        new ResponseDecoder(listener.as(GatewayAnswers.class))
+        new ResponseDecoder(listener.as(GatewayResponseHandler.class))
                 .onFragment(new UnsafeBuffer(bytes), 0, bytes.length, null);
         listener.mustHaveHeardOnce();
     }

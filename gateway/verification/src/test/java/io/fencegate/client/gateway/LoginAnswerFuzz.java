@@ -23,11 +23,11 @@ public final class LoginAnswerFuzz {
         final UnsafeBuffer message = quick(bytes);
         final Listener next = new Listener();
         final GatewayLogin login = new GatewayLogin(ALICE, next.as(FragmentHandler.class));
-        login.begin(Verdict.LOGIN_REQUIRED);
+        login.start(Verdict.LOGIN_REQUIRED);
         login.onFragment(message, 0, bytes.length, null);
         final int templateId = templateId(message);
-        if (login.isUnderWay() == (templateId == LoginAcceptedDecoder.TEMPLATE_ID)) {
-            throw new AssertionError("templateId=" + templateId + " isUnderWay=" + login.isUnderWay());
+        if (login.isInProgress() == (templateId == LoginAcceptedDecoder.TEMPLATE_ID)) {
+            throw new AssertionError("templateId=" + templateId + " isUnderWay=" + login.isInProgress());
         }
         if (templateId != LoginAcceptedDecoder.TEMPLATE_ID && templateId != LoginChallengeDecoder.TEMPLATE_ID) {
             next.mustHaveHeardOnce();

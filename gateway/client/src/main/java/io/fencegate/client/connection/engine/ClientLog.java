@@ -82,14 +82,14 @@ public final class ClientLog {
 
     /** Counts one topic's messages. */
     private static final class Window {
-        private long beganNs = System.nanoTime();
+        private long startNs = System.nanoTime();
         private long count;
 
         /** Returns the text to log, or null if it is over the limit. */
         String admit(final String message) {
-            if (System.nanoTime() - beganNs > WINDOW_NS) {
+            if (System.nanoTime() - startNs > WINDOW_NS) {
                 final long omitted = count - MESSAGES_MAX;
-                beganNs = System.nanoTime();
+                startNs = System.nanoTime();
                 count = 1;
                 return omitted > 0 ? message + " (" + omitted + " similar messages were omitted.)" : message;
             }

@@ -261,8 +261,8 @@ public final class ClientLoop {
 
     private void pollBriefly(final CompletableFuture<?> result, final LockWriter writer, final IdleStrategy idle) {
         idle.reset();
-        final long beganNs = System.nanoTime();
-        for (long nowNs = beganNs; nowNs - beganNs < DRIVE_MAX_NS; nowNs = System.nanoTime()) {
+        final long startNs = System.nanoTime();
+        for (long nowNs = startNs; nowNs - startNs < DRIVE_MAX_NS; nowNs = System.nanoTime()) {
             if (mutex.tryLock()) {
                 try {
                     if (nowNs - cycledNs > CYCLE_DUE_NS && !isClosed) {

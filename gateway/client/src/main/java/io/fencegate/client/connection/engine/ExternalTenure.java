@@ -72,7 +72,7 @@ final class ExternalTenure extends Tenure {
             return startRelease();
         }
         final FencegateException refusal = stopCause();
-        if (refusal == null && tryBegin()) {
+        if (refusal == null && tryDeliver()) {
             return Step.HELD;
         }
         if (refusal == null && !isOpenOverdue(nowNs)) {

@@ -27,12 +27,12 @@ public final class Futures {
 
     /** Waits uninterruptibly, and returns false if the time ran out. It starts no timer thread, which would pin the class loader. */
     public static boolean await(final CompletableFuture<?> result, final long timeoutNs) {
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         boolean wasInterrupted = false;
         try {
             while (true) {
                 try {
-                    result.get(timeoutNs - (System.nanoTime() - beganNs), TimeUnit.NANOSECONDS);
+                    result.get(timeoutNs - (System.nanoTime() - startNs), TimeUnit.NANOSECONDS);
                     return true;
                 } catch (final InterruptedException interrupted) {
                     wasInterrupted = true;

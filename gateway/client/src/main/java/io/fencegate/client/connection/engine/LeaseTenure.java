@@ -164,7 +164,7 @@ final class LeaseTenure extends Tenure implements LeaseMachine.Listener {
             }
             return Step.RELEASE;
         }
-        if (!isRenewalOverdue && tryBegin()) {
+        if (!isRenewalOverdue && tryDeliver()) {
             return Step.HELD;
         }
         if ((!isOpen() || waiter.isTry) && isOpenOverdue(nowNs)) {

@@ -1,7 +1,7 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.error.NotReachableException;
-import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.WakeupScheduler;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * <p>Its table runs it only after {@link #run()} or at a time passed to {@link #hasPassed}.
  */
-final class LockSlot extends Scheduler.Entry implements Runnable {
+final class LockSlot extends WakeupScheduler.Entry implements Runnable {
     private final ClientLoop loop;
     private final String name;
     private final LockTable table;

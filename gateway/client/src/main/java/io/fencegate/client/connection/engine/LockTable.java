@@ -1,7 +1,7 @@
 package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.external.LockService;
-import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.WakeupScheduler;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class LockTable implements Task {
     private static final int SWEEP_LIMIT = 256;
 
     private final Map<String, LockSlot> slots = new HashMap<>();
-    private final Scheduler<LockSlot> scheduler = new Scheduler<>();
+    private final WakeupScheduler<LockSlot> scheduler = new WakeupScheduler<>();
     private final Queue<LockSlot> sweepOrder = new ArrayDeque<>();
     private final DisplacedTenures displaced = new DisplacedTenures();
     private final Timers timers;
@@ -307,7 +307,7 @@ public final class LockTable implements Task {
         return service == null ? new LeaseTenure(loop, slot, waiter) : new ExternalTenure(loop, slot, waiter, service);
     }
 
-    Scheduler<LockSlot> scheduler() {
+    WakeupScheduler<LockSlot> scheduler() {
         return scheduler;
     }
 

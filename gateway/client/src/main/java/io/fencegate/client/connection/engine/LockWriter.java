@@ -113,11 +113,11 @@ public final class LockWriter {
     /** Waits until the gateway has responded to earlier writes, including those that timed out. */
     public void awaitSettled() {
         awaitPending();
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         while (loop.locked(() -> timedOut > 0)) {
             tenure.checkHeld();
-            checkTime(beganNs);
-            pause(beganNs);
+            checkTime(startNs);
+            pause(startNs);
         }
     }
 
@@ -129,18 +129,18 @@ public final class LockWriter {
             last.exceptionally(failure -> null).join();
         }
         // Not join(), which could run the application's continuations or wait for them.
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         while (future != null && !future.isDone()) {
-            pause(beganNs);
+            pause(startNs);
         }
     }
 
     private Write offer(final byte[] payload, final boolean isDeletion, final CompletableFuture<Receipt> future) {
         final Write write = new Write(future);
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         while (!loop.locked(() -> tryOffer(payload, isDeletion, write))) {
-            checkTime(beganNs);
-            pause(beganNs);
+            checkTime(startNs);
+            pause(startNs);
         }
         return write;
     }
@@ -201,15 +201,15 @@ public final class LockWriter {
         return uncompleted;
     }
 
-    private void checkTime(final long beganNs) {
-        if (System.nanoTime() - beganNs > loop.timeoutNs()) {
+    private void checkTime(final long startNs) {
+        if (System.nanoTime() - startNs > loop.timeoutNs()) {
             throw loop.timedOut("gateway", resource());
         }
     }
 
-    private static void pause(final long beganNs) {
+    private static void pause(final long startNs) {
         final boolean wasInterrupted = Thread.interrupted();
-        LockSupport.parkNanos(Math.min(PAUSE_MIN_NS + (System.nanoTime() - beganNs) / PAUSE_DIVISOR, PAUSE_MAX_NS));
+        LockSupport.parkNanos(Math.min(PAUSE_MIN_NS + (System.nanoTime() - startNs) / PAUSE_DIVISOR, PAUSE_MAX_NS));
         if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }

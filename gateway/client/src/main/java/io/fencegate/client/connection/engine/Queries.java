@@ -21,10 +21,10 @@ public final class Queries {
     private final ClientLoop loop;
 
     /** By partition, because a gateway session carries one read at a time. Guarded by the loop's mutex. */
-    private final Map<Integer, Lane<LastRecord>> reads = new HashMap<>();
+    private final Map<Integer, QueryQueue<LastRecord>> reads = new HashMap<>();
 
-    private final Lane<LeaseState> descriptions =
-            new Lane<>("sequencer", (client, name) -> client.offerDescribe(name)::state);
+    private final QueryQueue<LeaseState> descriptions =
+            new QueryQueue<>("sequencer", (client, name) -> client.offerDescribe(name)::state);
 
     public Queries(final ClientLoop loop) {
         this.loop = loop;
@@ -35,7 +35,7 @@ public final class Queries {
     public Optional<LastRecord> read(final String name) {
         loop.checkGateway();
         try {
-            return Optional.of(readsOf(name).ask(name));
+            return Optional.of(readsOf(name).call(name));
         } catch (final RefusedException refused) {
             if (refused.verdict() == Verdict.NO_RECORD || refused.verdict() == Verdict.UNKNOWN_RESOURCE) {
                 return Optional.empty();
@@ -45,18 +45,18 @@ public final class Queries {
     }
 
     public LeaseState describe(final String name) {
-        return descriptions.ask(name);
+        return descriptions.call(name);
     }
 
     /** Returns the queue of reads for a resource's partition. */
-    private Lane<LastRecord> readsOf(final String resource) {
+    private QueryQueue<LastRecord> readsOf(final String resource) {
         return loop.locked(() -> {
             loop.checkOpen();
             return reads.computeIfAbsent(loop.client().partitionOf(resource), partition -> {
-                final Lane<LastRecord> lane =
-                        new Lane<>("gateway", (client, name) -> new PendingRead(client, name)::poll);
-                loop.add(lane);
-                return lane;
+                final QueryQueue<LastRecord> queue =
+                        new QueryQueue<>("gateway", (client, name) -> new PendingRead(client, name)::poll);
+                loop.add(queue);
+                return queue;
             });
         });
     }
@@ -64,18 +64,18 @@ public final class Queries {
     private record Query<T>(String name, long createdNs, CompletableFuture<T> result) {}
 
     /** Runs the queries to one server in order. A started query yields null until it has its response. */
-    private final class Lane<T> implements Task {
+    private final class QueryQueue<T> implements Task {
         private final Deque<Query<T>> queries = new ArrayDeque<>();
         private final String server;
         private final BiFunction<FencegateClient, String, Supplier<T>> start;
         private Supplier<T> running;
 
-        Lane(final String server, final BiFunction<FencegateClient, String, Supplier<T>> start) {
+        QueryQueue(final String server, final BiFunction<FencegateClient, String, Supplier<T>> start) {
             this.server = server;
             this.start = start;
         }
 
-        T ask(final String name) {
+        T call(final String name) {
             final Query<T> query = new Query<>(name, System.nanoTime(), new CompletableFuture<>());
             loop.update(() -> {
                 loop.checkOpen();

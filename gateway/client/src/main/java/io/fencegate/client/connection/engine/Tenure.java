@@ -310,7 +310,7 @@ public abstract class Tenure {
     }
 
     /** Gives the lock to the waiter, if the fence is raised and the lock is confirmed. */
-    final boolean tryBegin() {
+    final boolean tryDeliver() {
         if (!isOpen() || !isConfirmed()) {
             return false;
         }

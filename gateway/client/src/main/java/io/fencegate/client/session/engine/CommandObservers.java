@@ -42,7 +42,7 @@ final class CommandObservers implements LeaseSession.Listener {
     }
 
     @Override
-    public void onBegun(final LeaseCommand command) {
+    public void onStarted(final LeaseCommand command) {
         if (recent.size() == RECENT_MAX) {
             recent.remove();
         }

@@ -4,7 +4,7 @@ import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
 import io.fencegate.client.session.PatientClock;
 import io.fencegate.client.session.RequestIds;
-import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.client.session.lease.LeaseCommand;
 import io.fencegate.client.session.lease.LeaseSession;
 import io.fencegate.client.session.lease.SequencerTransport;
@@ -34,7 +34,7 @@ public final class LeaseEngine {
         ACQUIRE
     }
 
-    private final Scheduler<LeaseMachine> scheduler = new Scheduler<>();
+    private final WakeupScheduler<LeaseMachine> scheduler = new WakeupScheduler<>();
     private final CommandObservers observers = new CommandObservers();
 
     /** By priority, each in arrival order. */
@@ -114,13 +114,13 @@ public final class LeaseEngine {
     }
 
     /** Starts a command that belongs to no machine, with the call timeout. It throws if the session is full. */
-    public void begin(final LeaseCommand command, final long timeNs) {
+    public void start(final LeaseCommand command, final long timeNs) {
         advanceClock(timeNs);
         session.begin(command, times.attemptTimeoutNs(), deadlineOf(command));
     }
 
-    /** Like {@link #begin}, but the command never times out. */
-    public void beginWithoutDeadline(final LeaseCommand command, final long timeNs) {
+    /** Like {@link #start}, but the command never times out. */
+    public void startWithoutDeadline(final LeaseCommand command, final long timeNs) {
         advanceClock(timeNs);
         session.begin(command, times.attemptTimeoutNs(), LeaseCommand.NO_DEADLINE);
     }
@@ -193,7 +193,7 @@ public final class LeaseEngine {
         return isClosing;
     }
 
-    Scheduler<LeaseMachine> scheduler() {
+    WakeupScheduler<LeaseMachine> scheduler() {
         return scheduler;
     }
 

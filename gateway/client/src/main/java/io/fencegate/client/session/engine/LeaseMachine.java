@@ -1,7 +1,7 @@
 package io.fencegate.client.session.engine;
 
 import io.fencegate.client.session.RequestIds;
-import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.client.session.heal.HealSession;
 import io.fencegate.client.session.lease.AcquireSession;
 import io.fencegate.client.session.lease.CommandKind;
@@ -26,7 +26,7 @@ import io.fencegate.core.grant.LeaseVerdict;
  * <p>Starting an operation stops the previous one. An operation never fails for lack of room: the machine waits until
  * its {@link LeaseEngine} admits it. Times are those of the monotonic clock. Not thread-safe.
  */
-public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.Owner {
+public final class LeaseMachine extends WakeupScheduler.Entry implements LeaseCommand.Owner {
     /** The operation in progress, or the result of the last one. */
     public enum State {
         IDLE,
@@ -190,7 +190,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
             return workKeeper();
         }
         final int workCount = switch (state) {
-            case ACQUIRING -> acquire == null ? beginAcquire() : workAcquire();
+            case ACQUIRING -> acquire == null ? startAcquire() : workAcquire();
             case HEALING -> workHeal();
             default -> workRelease();
         };
@@ -198,7 +198,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         return workCount;
     }
 
-    private int beginAcquire() {
+    private int startAcquire() {
         if (isCancelled) {
             return end(State.CANCELLED);
         }
@@ -209,7 +209,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         final LeaseCommand command =
                 LeaseCommand.acquire(engine.clientId(), requestIds.next(), resource, ttlMs, waitMs);
         acquire = new AcquireSession(command, requestIds, engine.times().callTimeoutNs());
-        begin(command);
+        startCommand(command);
         return 1;
     }
 
@@ -223,7 +223,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         do {
             before = acquire.state();
             next = acquire.next(engine.nowNs());
-            begin(next);
+            startCommand(next);
             workCount += acquire.state() == before ? 0 : 1;
         } while ((acquire.state() != before || next != null) && !acquire.isDone());
         if (acquire.isDone()) {
@@ -257,7 +257,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
             return 0;
         }
         final LeaseCommand next = heal.next();
-        begin(next);
+        startCommand(next);
         return switch (heal.state()) {
             case HEALED -> {
                 grant = heal.grant();
@@ -276,7 +276,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
                 return 0;
             }
             release = LeaseCommand.release(engine.requestIds().next(), grant);
-            begin(release);
+            startCommand(release);
             return 1;
         }
         if (!release.isDone()) {
@@ -318,7 +318,7 @@ public final class LeaseMachine extends Scheduler.Entry implements LeaseCommand.
         return workCount;
     }
 
-    private void begin(final LeaseCommand command) {
+    private void startCommand(final LeaseCommand command) {
         if (command != null) {
             command.owner(this);
             engine.session().begin(command, engine.times().attemptTimeoutNs(), engine.deadlineOf(command));

@@ -106,8 +106,8 @@ public final class AcquireSession {
             // The wait has ended already. Repeating the acquire makes the sequencer report how.
             state = State.ACQUIRING;
             isCancelRequested = cancel.answer().verdict() == LeaseVerdict.NOT_WAITING;
-            acquire.answer().forgetPlace();
-            acquire.pace().hurry();
+            acquire.answer().clearQueuePosition();
+            acquire.pace().resendNow();
             acquire.onChanged();
         }
         return null;

@@ -24,7 +24,7 @@ public final class CommandPace {
 
     CommandPace() {}
 
-    void begin(final long firstNs, final long untilNs) {
+    void start(final long firstNs, final long untilNs) {
         attemptFirstNs = firstNs;
         deadlineNs = untilNs;
     }
@@ -72,7 +72,7 @@ public final class CommandPace {
     }
 
     /** Makes the command due at once. */
-    void hurry() {
+    void resendNow() {
         sentEpoch = 0;
     }
 

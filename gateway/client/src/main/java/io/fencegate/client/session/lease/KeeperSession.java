@@ -202,28 +202,28 @@ public final class KeeperSession {
         if (loss != null || renew == null || !renew.isDone()) {
             return;
         }
-        final LeaseCommand answered = renew;
+        final LeaseCommand completed = renew;
         renew = null;
-        final LeaseVerdict verdict = answered.answer().verdict();
+        final LeaseVerdict verdict = completed.answer().verdict();
         if (verdict == LeaseVerdict.RENEWED && isRenewalOvertaken) {
             // It confirms nothing: the other command may have been applied after it.
             renewAtNs = isShortening() ? nowNs + attemptNs() : nowNs;
         } else if (verdict == LeaseVerdict.RENEWED) {
-            onRenewed(answered, nowNs);
+            onRenewed(completed, nowNs);
         } else if (verdict == LeaseVerdict.LEASE_LOST || verdict == LeaseVerdict.NOT_ALLOWED && !isConfirmed(nowNs)) {
             // A client that may not renew learns nothing about the lease, which ends with its TTL.
-            onLost(answered.answer());
+            onLost(completed.answer());
         } else {
             // Other refusals, such as a full client table, say nothing about the lease. Retry after a pause.
             renewAtNs = nowNs + attemptNs();
         }
     }
 
-    private void onRenewed(final LeaseCommand answered, final long nowNs) {
-        final LeaseAnswer answer = answered.answer();
-        firstSentNs = answered.pace().firstSentNs();
-        grant = new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), answer.seal());
-        remainingMs = answer.remainingMs();
+    private void onRenewed(final LeaseCommand completed, final long nowNs) {
+        final LeaseAnswer response = completed.answer();
+        firstSentNs = completed.pace().firstSentNs();
+        grant = new Grant(grant.resource(), grant.token(), grant.clientId(), grant.ttlMs(), response.seal());
+        remainingMs = response.remainingMs();
         // The response to a repeat reports what is left of the TTL that the first attempt started.
         confirmedUntilNs = nowNs + Math.min(firstSentNs + ttlNs - nowNs, leftNs());
         final long dueNs = regularRenewalNs();
@@ -240,8 +240,8 @@ public final class KeeperSession {
         return TimeUnit.MILLISECONDS.toNanos(Math.max(0, remainingMs));
     }
 
-    private void onLost(final LeaseAnswer answer) {
-        loss = new LeaseLoss(grant.resource(), grant.token(), answer.end(), answer.token(), answer.holder());
+    private void onLost(final LeaseAnswer response) {
+        loss = new LeaseLoss(grant.resource(), grant.token(), response.end(), response.token(), response.holder());
     }
 
     /** {@return the grant as last confirmed, with the newest seal} */

@@ -18,7 +18,7 @@ public final class LeaseAnswer {
     private boolean wasQueued;
     private boolean isQueueUpdated;
     private boolean isEarly;
-    private int place;
+    private int queuePosition;
     private long token;
     private long seal;
     private long ttlMs;
@@ -51,12 +51,12 @@ public final class LeaseAnswer {
 
     /** Stores {@code GRANTED} or {@code RENEWED}. */
     public void onHeld(
-            final LeaseVerdict answer,
+            final LeaseVerdict result,
             final long grantToken,
             final long grantSeal,
             final long grantTtlMs,
             final long leftMs) {
-        complete(answer);
+        complete(result);
         token = grantToken;
         seal = grantSeal;
         ttlMs = grantTtlMs;
@@ -64,12 +64,12 @@ public final class LeaseAnswer {
     }
 
     /** Stores a queue position, from 1. Another response follows. */
-    public void onQueued(final int placeInQueue) {
+    public void onQueued(final int position) {
         verdict = LeaseVerdict.QUEUED;
         wasQueued = true;
         isQueueUpdated = true;
         command.onChanged();
-        place = placeInQueue;
+        queuePosition = position;
     }
 
     /** Notes that the sequencer does not accept commands yet, so that the command must be repeated. */
@@ -97,8 +97,8 @@ public final class LeaseAnswer {
     }
 
     /** Stores {@code RELEASED} or {@code CANCELLED}. */
-    public void onDone(final LeaseVerdict answer) {
-        complete(answer);
+    public void onDone(final LeaseVerdict result) {
+        complete(result);
     }
 
     /** Stores any other refusal, with the current holder if there is one. */
@@ -131,8 +131,8 @@ public final class LeaseAnswer {
     }
 
     /** Stores {@code FLOOR_RAISED} or {@code FLOOR_KEPT}, with the current term offset. */
-    public void onFloor(final LeaseVerdict answer, final long offset) {
-        complete(answer);
+    public void onFloor(final LeaseVerdict result, final long offset) {
+        complete(result);
         ownDetails().termOffset = offset;
     }
 
@@ -141,9 +141,9 @@ public final class LeaseAnswer {
         ownDetails().keys = live;
     }
 
-    public void onLimits(final SequencerLimits now) {
+    public void onLimits(final SequencerLimits current) {
         complete(null);
-        ownDetails().limits = now;
+        ownDetails().limits = current;
     }
 
     /** Stores the confirmation of a watch, with the number of lease events so far. */
@@ -153,21 +153,21 @@ public final class LeaseAnswer {
     }
 
     /** Stores the revision of the access rules, and a page of them or the one that was changed. */
-    public void onAccess(final long changes, final List<AccessRule> some, final boolean more) {
+    public void onAccess(final long changes, final List<AccessRule> page, final boolean more) {
         complete(null);
         ownDetails().revision = changes;
-        ownDetails().rules = some;
+        ownDetails().rules = page;
         ownDetails().hasMore = more;
     }
 
     /** Forgets the queue position until the sequencer reports it again. */
-    void forgetPlace() {
+    void clearQueuePosition() {
         wasQueued = false;
-        place = 0;
+        queuePosition = 0;
     }
 
-    private void complete(final LeaseVerdict answer) {
-        verdict = answer;
+    private void complete(final LeaseVerdict result) {
+        verdict = result;
         isFinal = true;
         command.onChanged();
     }
@@ -214,7 +214,7 @@ public final class LeaseAnswer {
 
     /** {@return the last reported queue position, from 1} */
     public int place() {
-        return place;
+        return queuePosition;
     }
 
     /** {@return the grant's token or, in a refusal, the holder's} */

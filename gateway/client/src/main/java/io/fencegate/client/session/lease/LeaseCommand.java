@@ -1,6 +1,6 @@
 package io.fencegate.client.session.lease;
 
-import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.WakeupScheduler;
 import io.fencegate.client.session.keys.KeyChange;
 import io.fencegate.core.access.AccessRule;
 import io.fencegate.core.grant.Grant;
@@ -9,7 +9,7 @@ import io.fencegate.core.grant.Grant;
  * One command to the sequencer, with its response and its retry state. Every repeat has the same content and request
  * ID. Names must be valid, and fields that a kind of command does not have are 0, null or empty. Not thread-safe.
  */
-public final class LeaseCommand extends Scheduler.Entry {
+public final class LeaseCommand extends WakeupScheduler.Entry {
     /** The deadline of a command that is repeated until it has a response. */
     public static final long NO_DEADLINE = Long.MAX_VALUE;
 
@@ -22,7 +22,7 @@ public final class LeaseCommand extends Scheduler.Entry {
     private final long token;
     private final long ttlMs;
     private final long waitMs;
-    private final LeaseAnswer answer = new LeaseAnswer(this);
+    private final LeaseAnswer response = new LeaseAnswer(this);
     private final CommandPace pace = new CommandPace();
 
     // The factory methods set these once.
@@ -251,7 +251,7 @@ public final class LeaseCommand extends Scheduler.Entry {
 
     /** {@return the response so far} */
     public LeaseAnswer answer() {
-        return answer;
+        return response;
     }
 
     public CommandPace pace() {
@@ -300,11 +300,11 @@ public final class LeaseCommand extends Scheduler.Entry {
 
     /** {@return whether the command has its final response or has timed out} */
     public boolean isDone() {
-        return isTimedOut || answer.isFinal();
+        return isTimedOut || response.isFinal();
     }
 
     /** {@return whether the acquire is known to wait in the sequencer's queue} */
     public boolean isQueued() {
-        return answer.wasQueued() && !isDone();
+        return response.wasQueued() && !isDone();
     }
 }

@@ -2,7 +2,7 @@ package io.fencegate.client.session.lease;
 
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.RetryTimer;
-import io.fencegate.client.session.Scheduler;
+import io.fencegate.client.session.WakeupScheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class LeaseSession {
     private static final int SILENT_ATTEMPTS = 3;
 
     private final Long2ObjectHashMap<LeaseCommand> byRequestId = new Long2ObjectHashMap<>();
-    private final Scheduler<LeaseCommand> scheduler = new Scheduler<>();
+    private final WakeupScheduler<LeaseCommand> scheduler = new WakeupScheduler<>();
     private final Queue<LeaseCommand> toSend = new ArrayDeque<>();
     private final Queue<LeaseCommand> toRepeat = new ArrayDeque<>();
     private final List<WatchSession> watches = new ArrayList<>();
@@ -51,7 +51,7 @@ public final class LeaseSession {
 
     /** Sees every command of a session. */
     public interface Listener {
-        default void onBegun(final LeaseCommand command) {}
+        default void onStarted(final LeaseCommand command) {}
 
         /** Called when a command is done or forgotten. */
         default void onEnded(final LeaseCommand command) {}
@@ -142,10 +142,10 @@ public final class LeaseSession {
         }
         newest = command;
         size++;
-        command.pace().begin(firstNs, deadlineNs);
+        command.pace().start(firstNs, deadlineNs);
         scheduleDeadline(command);
         enqueue(command);
-        listener.onBegun(command);
+        listener.onStarted(command);
     }
 
     /** Drops a command, if it is in flight. Responses to it are ignored. */

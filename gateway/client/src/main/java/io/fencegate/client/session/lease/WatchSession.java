@@ -12,14 +12,14 @@ import java.util.Queue;
  */
 public final class WatchSession {
     private final Queue<LeaseEvent> events = new ArrayDeque<>();
-    private final Queue<WatchNews> news = new ArrayDeque<>();
+    private final Queue<WatchNews> notifications = new ArrayDeque<>();
     private final long clientId;
     private final long requestId;
     private final String prefix;
     private LeaseCommand watch;
     private LeaseVerdict refusal;
     private long revisionLast;
-    private long revisionTold;
+    private long startRevision;
     private boolean isWatching;
     private boolean wasWatching;
 
@@ -34,7 +34,7 @@ public final class WatchSession {
 
     /** Returns the subscription command to start now, or null if none is due or one is in flight. */
     public LeaseCommand next() {
-        takeAnswer();
+        takeResponse();
         if (refusal != null || watch != null || isWatching) {
             return null;
         }
@@ -46,46 +46,46 @@ public final class WatchSession {
      * Notes that the subscription has ended: the session or the leader has changed, or the sequencer dropped events.
      */
     public void onDisturbed() {
-        takeAnswer();
+        takeResponse();
         isWatching = false;
     }
 
-    private void takeAnswer() {
+    private void takeResponse() {
         if (watch == null || !watch.isDone()) {
             return;
         }
-        final LeaseAnswer answer = watch.answer();
+        final LeaseAnswer response = watch.answer();
         watch = null;
-        if (answer.verdict() != null) {
-            refusal = answer.verdict();
-            news.add(WatchNews.REFUSED);
+        if (response.verdict() != null) {
+            refusal = response.verdict();
+            notifications.add(WatchNews.REFUSED);
             return;
         }
         if (wasWatching) {
-            news.add(WatchNews.GAP);
+            notifications.add(WatchNews.GAP);
         }
         wasWatching = true;
         isWatching = true;
         // A rebuilt sequencer restarts its revisions.
-        revisionLast = answer.revision();
-        revisionTold = answer.revision();
-        news.add(WatchNews.WATCHING);
+        revisionLast = response.revision();
+        startRevision = response.revision();
+        notifications.add(WatchNews.WATCHING);
     }
 
     /** Queues an event of this watch, unless it is a duplicate. */
     public void onEvent(final LeaseEvent event) {
-        takeAnswer();
+        takeResponse();
         if (refusal == null && event.revision() > revisionLast) {
             revisionLast = event.revision();
             events.add(event);
-            news.add(WatchNews.EVENT);
+            notifications.add(WatchNews.EVENT);
         }
     }
 
     /** Removes and returns the next notification, or {@code NONE}. */
     public WatchNews news() {
-        takeAnswer();
-        final WatchNews next = news.poll();
+        takeResponse();
+        final WatchNews next = notifications.poll();
         return next == null ? WatchNews.NONE : next;
     }
 
@@ -96,7 +96,7 @@ public final class WatchSession {
 
     /** Returns the number of lease events before the latest subscription. */
     public long revision() {
-        return revisionTold;
+        return startRevision;
     }
 
     /** Returns why the sequencer refused the watch, or null. */

@@ -14,47 +14,47 @@ final class LostOpens {
      */
     static final long SERVED_WITHIN_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private GatewayIdentity asked;
+    private GatewayIdentity gateway;
     private long session;
     private long lostNs;
     private int inSession;
     private int inOthers;
 
     /** Adds an open that was sent to the given gateway in the given session. */
-    void add(final GatewayIdentity by, final long asking, final long nowNs) {
-        if (!maySurprise(by, nowNs)) {
+    void add(final GatewayIdentity identity, final long sessionNumber, final long nowNs) {
+        if (!mayBeServedBy(identity, nowNs)) {
             inOthers = 0;
             inSession = 0;
-        } else if (asking != session) {
+        } else if (sessionNumber != session) {
             inOthers += inSession;
             inSession = 0;
         }
         inSession++;
-        session = asking;
-        asked = by;
+        session = sessionNumber;
+        gateway = identity;
         lostNs = nowNs;
     }
 
     /** A later open got its response, so the earlier ones of that session have been served. */
-    void onAnswered(final long answering) {
-        inSession = answering == session ? 0 : inSession;
+    void onResponse(final long sessionNumber) {
+        inSession = sessionNumber == session ? 0 : inSession;
     }
 
     /** Returns whether a lost open explains a refusal from the given gateway. Each one explains at most one. */
-    boolean explain(final Verdict refusal, final GatewayIdentity by, final long nowNs) {
-        final boolean isServed = refusal == Verdict.NOT_OWNER && maySurprise(by, nowNs);
+    boolean explain(final Verdict refusal, final GatewayIdentity identity, final long nowNs) {
+        final boolean isServed = refusal == Verdict.NOT_OWNER && mayBeServedBy(identity, nowNs);
         inSession -= isServed && inOthers == 0 ? 1 : 0;
         inOthers -= isServed && inOthers > 0 ? 1 : 0;
         return isServed;
     }
 
     /** Whether none of them can be served any more. */
-    boolean isOver(final long nowNs) {
+    boolean isExpired(final long nowNs) {
         return inSession + inOthers == 0 || nowNs - lostNs >= SERVED_WITHIN_NS;
     }
 
     /** Whether the given gateway may still serve one. A later generation never does. */
-    private boolean maySurprise(final GatewayIdentity by, final long nowNs) {
-        return !isOver(nowNs) && by.equals(asked);
+    private boolean mayBeServedBy(final GatewayIdentity identity, final long nowNs) {
+        return !isExpired(nowNs) && identity.equals(gateway);
     }
 }

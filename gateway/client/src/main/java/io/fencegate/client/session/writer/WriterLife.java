@@ -28,12 +28,12 @@ public final class WriterLife {
         identity = known;
     }
 
-    void onOpened(final Opened found, final GatewayIdentity by, final boolean isConsistent) {
+    void onOpened(final Opened found, final GatewayIdentity gateway, final boolean isConsistent) {
         opened = found;
         if (isConsistent) {
-            identity = by;
+            identity = gateway;
             state = WriterState.OPEN;
-            forgetStop();
+            clearStop();
         }
     }
 
@@ -49,10 +49,10 @@ public final class WriterLife {
 
     void resume() {
         state = opened == null ? WriterState.OPENING : WriterState.RESUMING;
-        forgetStop();
+        clearStop();
     }
 
-    private void forgetStop() {
+    private void clearStop() {
         stopReason = null;
         verdict = null;
         fenceToken = 0;
@@ -76,12 +76,12 @@ public final class WriterLife {
     }
 
     /** Stores the gateway's proof of the grant that fences the writer. */
-    void prove(final long byProof) {
-        proof = byProof;
+    void setProof(final long gatewayProof) {
+        proof = gatewayProof;
     }
 
     /** Records which writes are in doubt at a stop, including those whose outcome was already reported. */
-    void doubt(final WriteWindow window) {
+    void recordInDoubt(final WriteWindow window) {
         final int count = window.doubtful();
         doubtFirst = count == 0 ? 0 : window.doubtfulSequence(0);
         doubtLast = count == 0 ? 0 : window.doubtfulSequence(count - 1);
@@ -98,7 +98,7 @@ public final class WriterLife {
     /**
      * Whether offers are queued. A resuming writer queues them unless abandoned writes leave its next sequence unknown.
      */
-    boolean takesOffers(final WriteWindow window) {
+    boolean acceptsOffers(final WriteWindow window) {
         return state == WriterState.OPEN || state == WriterState.RESUMING && opened != null && !window.hasAbandoned();
     }
 

@@ -41,7 +41,7 @@ public final class WriterSession {
     /** Null until an open is lost. */
     private LostOpens lostOpens;
 
-    private GatewayIdentity identityAsked;
+    private GatewayIdentity openIdentity;
     private long sequenceNext = 1;
     private long openId;
     private long sessionNumber = SessionPort.NONE;
@@ -130,7 +130,7 @@ public final class WriterSession {
 
     /** Returns an {@link OfferCode}, or 0 if the window has a free entry. */
     private long prepareOffer(final SessionPort port, final int length) {
-        if (!life.takesOffers(window)) {
+        if (!life.acceptsOffers(window)) {
             return life.state() == WriterState.CLOSED ? OfferCode.CLOSED : OfferCode.NOT_OPEN;
         }
         if (length > Math.min(port.payloadLengthMax(), window.payloadsLength())) {
@@ -187,13 +187,13 @@ public final class WriterSession {
         final boolean mustSettle = window.unsettled() > 0 || isReopening || life.state() == WriterState.OPENING;
         if (hasSettled || !mustSettle) {
             times.onSettled(timeNs);
-        } else if (times.isOver(timeNs)) {
+        } else if (times.isWriteTimedOut(timeNs)) {
             return true;
         }
         final boolean expectsResponse = openId != 0 || responsesToSkip > 0 || window.inFlight() > 0;
         if (hasResponse || hasSettled || sessionNumber == SessionPort.NONE || !expectsResponse) {
             times.onResponse(timeNs);
-        } else if (times.isAttemptOver(timeNs)) {
+        } else if (times.isAttemptTimedOut(timeNs)) {
             port.lose(openId != 0 ? "timedOut=open" : "timedOut=write");
             onSessionLost(port.lossReason());
         }
@@ -218,7 +218,7 @@ public final class WriterSession {
         if (correlationId <= 0) {
             return 0;
         }
-        identityAsked = port.identity();
+        openIdentity = port.identity();
         openId = correlationId;
         sessionNumber = port.number();
         return 1;
@@ -280,16 +280,16 @@ public final class WriterSession {
     }
 
     private void onSessionLost(final String reason) {
-        forgetOpen();
+        abandonOpen();
         sessionNumber = SessionPort.NONE;
         sentInSession = NO_SESSION;
         responsesToSkip = 0;
         life.onSessionLost(reason);
     }
 
-    private void forgetOpen() {
+    private void abandonOpen() {
         if (openId != 0) {
-            lostOpens().add(identityAsked, sessionNumber, timeNs);
+            lostOpens().add(openIdentity, sessionNumber, timeNs);
             openId = 0;
         }
     }
@@ -307,7 +307,7 @@ public final class WriterSession {
         if (life.mayReopen()) {
             final boolean wasActive = life.isActive();
             life.resume();
-            forgetOpen();
+            abandonOpen();
             isReopening = true;
             hasSettled = true;
             resetBackoff();
@@ -352,7 +352,7 @@ public final class WriterSession {
 
     /** Whether the gateway may still serve an open that this writer or a predecessor gave up. */
     boolean hasLostOpens() {
-        return lostOpens != null && !lostOpens.isOver(timeNs);
+        return lostOpens != null && !lostOpens.isExpired(timeNs);
     }
 
     private boolean isCausedByLostOpen(final Verdict refusal, final GatewayIdentity gateway) {
@@ -365,7 +365,7 @@ public final class WriterSession {
             return;
         }
         final boolean wasActive = life.isActive();
-        forgetOpen();
+        abandonOpen();
         life.close();
         if (group != null) {
             group.onClosed(this, wasActive);
@@ -378,7 +378,7 @@ public final class WriterSession {
             return;
         }
         final OpenJudgement result = validator.validate(life.opened(), found, window);
-        life.onOpened(found, identityAsked, result == OpenJudgement.CONSISTENT);
+        life.onOpened(found, openIdentity, result == OpenJudgement.CONSISTENT);
         switch (result) {
             case ACKNOWLEDGED_LOST -> stop(StopReason.ACKNOWLEDGED_WRITES_LOST, Verdict.OPENED, 0, 0);
             case FOREIGN -> stop(StopReason.FOREIGN_WRITES, Verdict.OPENED, 0, 0);
@@ -411,12 +411,12 @@ public final class WriterSession {
         if (!acceptOpenResponse(correlationId)) {
             return;
         }
-        final boolean isOurs = byClient == grant.clientId() && isCausedByLostOpen(refusal, identityAsked);
+        final boolean isOurs = byClient == grant.clientId() && isCausedByLostOpen(refusal, openIdentity);
         if (isOurs || refusal == Verdict.RECOVERING || refusal == Verdict.OVERLOADED) {
             backOff();
         } else {
             stop(StopReason.of(refusal), refusal, byToken, byClient);
-            life.prove(proof);
+            life.setProof(proof);
         }
     }
 
@@ -428,7 +428,7 @@ public final class WriterSession {
         openId = 0;
         hasResponse = true;
         if (lostOpens != null) {
-            lostOpens.onAnswered(sessionNumber);
+            lostOpens.onResponse(sessionNumber);
         }
         return true;
     }
@@ -521,14 +521,14 @@ public final class WriterSession {
             group.onStopped();
         }
         life.stop(reason, refusal, byToken, byClient);
-        life.doubt(window);
+        life.recordInDoubt(window);
         responsesToSkip += sentInSession == sessionNumber ? window.inFlight() : 0;
         if (window.inFlight() == 0 && window.unsettled() > 0) {
             // None of them is at the gateway, so their sequences are free again.
             sequenceNext = window.unsettledSequence();
         }
         window.settleStopped(reason, refusal, byToken, byClient);
-        forgetOpen();
+        abandonOpen();
         isReopening = false;
         notifyObserver();
     }

@@ -76,7 +76,7 @@ public final class WriterSessions {
             writer.inherit(inherited);
         }
         final Iterator<LostOpens> oldest = lostOpensOfClosed.values().iterator();
-        while (oldest.hasNext() && oldest.next().isOver(timeNs)) {
+        while (oldest.hasNext() && oldest.next().isExpired(timeNs)) {
             oldest.remove();
         }
     }

@@ -32,7 +32,7 @@ final class WriterTimes {
     }
 
     /** Returns whether a response is overdue. If so, the next attempt starts, with twice the timeout. */
-    boolean isAttemptOver(final long nowNs) {
+    boolean isAttemptTimedOut(final long nowNs) {
         if (nowNs - attemptStartNs < attemptNs) {
             return false;
         }
@@ -41,7 +41,7 @@ final class WriterTimes {
         return true;
     }
 
-    boolean isOver(final long nowNs) {
+    boolean isWriteTimedOut(final long nowNs) {
         return nowNs - settledNs >= writeTimeoutNs;
     }
 }

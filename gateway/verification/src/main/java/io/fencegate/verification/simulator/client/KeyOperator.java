@@ -124,7 +124,7 @@ public final class KeyOperator extends Actor {
         command = change == null
                 ? LeaseCommand.describeKeys(clientId, requestIds.next())
                 : LeaseCommand.changeKey(clientId, requestIds.next(), change);
-        engine.begin(command, realNs);
+        engine.start(command, realNs);
     }
 
     /** What is still to be done, the next step of it. */

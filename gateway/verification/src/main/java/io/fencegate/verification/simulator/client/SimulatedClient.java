@@ -234,7 +234,7 @@ public final class SimulatedClient extends Actor {
 
     private void beginIfUp(final LeaseCommand command) {
         if (isUp()) {
-            engine.begin(command, clockNs());
+            engine.start(command, clockNs());
             wake(0);
         }
     }

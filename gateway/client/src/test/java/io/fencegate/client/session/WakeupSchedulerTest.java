@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The scheduler against a map of deadlines. */
-class SchedulerTest {
-    private final Scheduler<Item> scheduler = new Scheduler<>();
+class WakeupSchedulerTest {
+    private final WakeupScheduler<Item> scheduler = new WakeupScheduler<>();
 
-    private static final class Item extends Scheduler.Entry {}
+    private static final class Item extends WakeupScheduler.Entry {}
 
     @Test
     void wakesEachEntryAtItsEarliestTimeAlsoWhenTheClockWraps() {

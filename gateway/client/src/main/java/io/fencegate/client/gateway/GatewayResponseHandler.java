@@ -4,8 +4,8 @@ import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
 /** Receives a gateway's decoded responses, on the client's thread and inside a poll. */
-interface GatewayAnswers {
-    void onWelcome(long correlationId, long journalId, long generation, int payloadLengthMax, int answersPendingMax);
+interface GatewayResponseHandler {
+    void onWelcome(long correlationId, long journalId, long generation, int payloadLengthMax, int responsesPendingMax);
 
     void onOpened(
             long correlationId,
@@ -45,5 +45,5 @@ interface GatewayAnswers {
     void onRequestRefused(long correlationId, int templateId, Verdict verdict);
 
     /** Receives a description of a message that is not a valid response in this protocol version. */
-    void onUnreadable(String facts);
+    void onUnreadable(String details);
 }

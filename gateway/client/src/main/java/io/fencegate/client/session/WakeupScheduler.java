@@ -13,7 +13,7 @@ import java.util.Queue;
  *
  * @param <T> the type of the entries
  */
-public final class Scheduler<T extends Scheduler.Entry> {
+public final class WakeupScheduler<T extends WakeupScheduler.Entry> {
     private static final int NO_TIMER = -1;
 
     private final Queue<T> ready = new ArrayDeque<>();
