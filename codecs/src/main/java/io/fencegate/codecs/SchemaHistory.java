@@ -22,7 +22,7 @@ import org.agrona.MutableDirectBuffer;
  */
 public final class SchemaHistory {
     /** The block length of a message in a version that does not have it. No header carries it. */
-    public static final int ABSENT = -1;
+    static final int ABSENT = -1;
 
     /** Requests and responses, and with them the sequencer's log. */
     public static final SchemaHistory WIRE = new SchemaHistory(1, WireLimits.PROTOCOL_VERSION);
@@ -94,7 +94,7 @@ public final class SchemaHistory {
      * Returns the oldest version that has a message's current layout. A sender puts it into the header, so that older
      * receivers still read the messages that did not change.
      */
-    public int versionOf(final int templateId) {
+    int versionOf(final int templateId) {
         int version = oldest;
         for (final Change change : changes) {
             if (change.templateId == templateId) {

@@ -13,7 +13,7 @@ public final class Doctor {
     }
 
     /** Checks a host, and returns the findings in a fixed order. The journal directory need not exist yet. */
-    public static List<Finding> run(final HostInfo host, final Profile profile, final Path journalDirectory) {
+    static List<Finding> run(final HostInfo host, final Profile profile, final Path journalDirectory) {
         final ProcessorChecks processor = new ProcessorChecks(host, profile);
         final MemoryChecks memory = new MemoryChecks(host, profile);
         final VolumeChecks volume = new VolumeChecks(host, profile);

@@ -16,7 +16,7 @@ public record Profile(String name, List<ProfileSetting> settings, List<String> j
     public static final String DEFAULT_NAME = "laptop";
 
     /** The prefix of the keys that are Aeron's own property names. */
-    public static final String AERON_PREFIX = "aeron.";
+    static final String AERON_PREFIX = "aeron.";
 
     private static final List<String> NAMES = List.of(DEFAULT_NAME, "pinned", "server");
 

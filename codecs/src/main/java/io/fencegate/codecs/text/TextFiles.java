@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Reads the text files that people edit: settings, keys and credentials. Thread-safe. */
 public final class TextFiles {
     /** Parsers keep objects for each line, so a limit on bytes alone would not bound their memory. */
-    public static final int LINES_MAX = 100_000;
+    static final int LINES_MAX = 100_000;
 
     private TextFiles() {}
 
@@ -54,7 +54,7 @@ public final class TextFiles {
      *
      * @return the lines, each ended by a line feed, without byte order marks
      */
-    public static String decode(final byte[] bytes) {
+    static String decode(final byte[] bytes) {
         final String raw = new String(bytes, StandardCharsets.ISO_8859_1);
         final boolean isUtf16 = raw.startsWith("\u00ff\u00fe") || raw.startsWith("\u00fe\u00ff");
         final Stream<String> lines = isUtf16

@@ -20,7 +20,7 @@ public final class ResponseWaiters {
     private record Waiter(int sessionId, ParkSignal signal) {}
 
     /** Creates waiters that never sleep until {@link #enable()} is called. */
-    public ResponseWaiters() {}
+    ResponseWaiters() {}
 
     /** Lets waiters sleep. The driver must call {@link #onData} for each datagram from now on. */
     public void enable() {

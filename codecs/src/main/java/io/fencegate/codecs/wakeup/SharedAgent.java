@@ -19,9 +19,9 @@ import org.agrona.concurrent.IdleStrategy;
  * agent that is starting or closing. An exception from a duty cycle on another thread is rethrown on the agent's
  * thread, for its runner to handle.
  */
-public final class SharedAgent {
+final class SharedAgent {
     /** Returned by {@link #tryInvoke()} if the duty cycle was not run. */
-    public static final int BUSY = -1;
+    static final int BUSY = -1;
 
     private static final long RETRY_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -33,7 +33,7 @@ public final class SharedAgent {
      * Wraps the factory for {@link AgentRunner#startOnThread(AgentRunner, ThreadFactory)}, to obtain the runner's
      * agent.
      */
-    public ThreadFactory threadFactory(final ThreadFactory threads) {
+    ThreadFactory threadFactory(final ThreadFactory threads) {
         return runner -> {
             agent = ((AgentRunner) runner).agent();
             return threads.newThread(runner);
@@ -46,7 +46,7 @@ public final class SharedAgent {
      * @param idle waits, given the work count of the last duty cycle
      * @return a strategy that frees the agent while it waits
      */
-    public IdleStrategy idleStrategy(final IntConsumer idle) {
+    IdleStrategy idleStrategy(final IntConsumer idle) {
         return new WorkCountIdleStrategy(workCount -> {
             isLocked.setRelease(false);
             try {
@@ -61,7 +61,7 @@ public final class SharedAgent {
     }
 
     /** Runs one duty cycle on the calling thread if the agent is free. Returns its work count, or {@link #BUSY}. */
-    public int tryInvoke() {
+    int tryInvoke() {
         // An interrupt would close the files and sockets that the agent uses.
         if (Thread.currentThread().isInterrupted() || !tryLock()) {
             return BUSY;

@@ -155,12 +155,12 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** {@return whether the node has failed or is being closed} */
-    public boolean isStopped() {
+    boolean isStopped() {
         return isStopped.get();
     }
 
     /** Wakes the consensus thread, for example after an offer to IPC ingress. Does not allocate. */
-    public void wakeConsensus() {
+    void wakeConsensus() {
         idleStrategies.wakeConsensus();
     }
 

@@ -115,7 +115,7 @@ public final class GatewayMember implements AutoCloseable {
     }
 
     /** {@return the positions of this member's Raft log and snapshots, at most about a second old} */
-    public LogPositions log() {
+    LogPositions log() {
         final HostedReplica running = replica;
         return running == null ? LogPositions.EMPTY : running.node().log();
     }

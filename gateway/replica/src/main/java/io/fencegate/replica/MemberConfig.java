@@ -30,7 +30,7 @@ public record MemberConfig(NodeConfig node, GatewayConfig gateway, Floor floor) 
     public static final int PORTS = 6;
 
     /** A response waits for a replication round, so a session needs more in flight than at a single gateway. */
-    public static final int RESPONSES_PENDING_MAX = 1024;
+    static final int RESPONSES_PENDING_MAX = 1024;
 
     /** The names of a member's threads, counters and messages. */
     public static final ClusterRole ROLE = new ClusterRole("gateway", "gw");

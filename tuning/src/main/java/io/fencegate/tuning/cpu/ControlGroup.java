@@ -13,7 +13,7 @@ public record ControlGroup(KernelFiles files) {
     private static final String ROOT = "/sys/fs/cgroup";
 
     /** Returns the CPUs to which a thread can be pinned; empty if unknown. */
-    public Optional<SortedSet<Integer>> cpuset() {
+    Optional<SortedSet<Integer>> cpuset() {
         return Stream.concat(
                         directories("cpuset").map(directory -> directory + "/cpuset.effective_cpus"),
                         directories("").map(directory -> directory + "/cpuset.cpus.effective"))

@@ -61,7 +61,7 @@ public record Topology(List<Cpu> usable, Set<Integer> online, Set<Integer> isola
     }
 
     /** Returns the numbers of the usable CPUs that meet a condition. */
-    public SortedSet<Integer> ids(final Predicate<Cpu> wanted) {
+    SortedSet<Integer> ids(final Predicate<Cpu> wanted) {
         return usable.stream().filter(wanted).map(Cpu::id).collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -45,7 +45,7 @@ public final class AuditReport {
         return text.toString();
     }
 
-    public static JsonObject json(final JournalReport report) {
+    static JsonObject json(final JournalReport report) {
         final JsonObject refusals = new JsonObject();
         report.refusalsByVerdict().forEach((code, count) -> refusals.put(verdict(code), count));
         final JsonObject json = new JsonObject()

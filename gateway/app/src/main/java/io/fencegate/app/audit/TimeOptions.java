@@ -30,7 +30,7 @@ public final class TimeOptions {
     private long sinceNs = Long.MIN_VALUE;
     private long untilNs = Long.MAX_VALUE;
 
-    public TimeOptions() {}
+    TimeOptions() {}
 
     /**
      * Parses the options. Call this first.

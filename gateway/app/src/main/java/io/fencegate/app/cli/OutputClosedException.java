@@ -4,7 +4,7 @@ package io.fencegate.app.cli;
 public final class OutputClosedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public OutputClosedException() {
+    OutputClosedException() {
         super("standard output is closed", null, false, false);
     }
 }

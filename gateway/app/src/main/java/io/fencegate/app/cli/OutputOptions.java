@@ -25,7 +25,7 @@ public final class OutputOptions {
         return json;
     }
 
-    public boolean help() {
+    boolean help() {
         return help;
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
  */
 public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHasColors, boolean errHasColors) {
     /** No terminal and no colours, as for files or pipes. */
-    public static final Screen NONE = new Screen(false, false, false, false);
+    static final Screen NONE = new Screen(false, false, false, false);
 
     /** Inspects this process's outputs. {@code NO_COLOR} and {@code TERM=dumb} disable colours. */
     static Screen ofProcess(final Map<String, String> environment) {
@@ -38,7 +38,7 @@ public record Screen(boolean outIsTerminal, boolean errIsTerminal, boolean outHa
     }
 
     /** Styles one line for standard error, if that is coloured. */
-    public String err(final TextStyle style, final String text) {
+    String err(final TextStyle style, final String text) {
         return errHasColors ? style.apply(text) : text;
     }
 

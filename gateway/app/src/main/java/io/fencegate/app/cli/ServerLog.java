@@ -41,7 +41,7 @@ public final class ServerLog implements AutoCloseable {
     }
 
     /** Writes a message now, which may block. It is a log line if the open log has the stream {@code err}. */
-    public static void write(final PrintStream err, final Level level, final String message) {
+    static void write(final PrintStream err, final Level level, final String message) {
         final ServerLog log = current;
         err.println(log != null && log.err == err ? log.line(level, message) : PREFIX + NameText.printable(message));
         err.flush();

@@ -36,7 +36,7 @@ public final class AeronSettings {
     private AeronSettings() {}
 
     /** Returns every setting that Aeron declares, sorted by name. An empty value selects Aeron's default. */
-    public static List<Setting<?>> all() {
+    static List<Setting<?>> all() {
         final Map<String, Setting<?>> settings = new TreeMap<>();
         for (final Class<?> type : DECLARED_BY) {
             for (final Field field : type.getFields()) {

@@ -30,7 +30,7 @@ public final class Readers {
     private Readers() {}
 
     /** Reads any text. */
-    public static SettingReader<String> text() {
+    static SettingReader<String> text() {
         return text -> text;
     }
 
@@ -45,7 +45,7 @@ public final class Readers {
     }
 
     /** Reads a whole number. */
-    public static SettingReader<Integer> integer(final int min, final int max) {
+    static SettingReader<Integer> integer(final int min, final int max) {
         return text -> {
             final String expected = "expected a whole number from " + min + " to " + max;
             try {
@@ -92,7 +92,7 @@ public final class Readers {
     }
 
     /** Reads an enum constant. Case is ignored, and a hyphen matches an underscore. */
-    public static <E extends Enum<E>> SettingReader<E> choice(final Class<E> type) {
+    static <E extends Enum<E>> SettingReader<E> choice(final Class<E> type) {
         return text -> {
             final List<String> names = new ArrayList<>();
             for (final E value : type.getEnumConstants()) {
@@ -107,7 +107,7 @@ public final class Readers {
     }
 
     /** Reads {@code true}, {@code yes} or {@code on}, and {@code false}, {@code no} or {@code off}. */
-    public static SettingReader<Boolean> bool() {
+    static SettingReader<Boolean> bool() {
         return text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off" -> false;
@@ -116,7 +116,7 @@ public final class Readers {
     }
 
     /** Reads {@code host:port}. */
-    public static SettingReader<String> endpoint() {
+    static SettingReader<String> endpoint() {
         return text -> {
             if (!isEndpoint(text)) {
                 throw new IllegalArgumentException(
@@ -127,7 +127,7 @@ public final class Readers {
     }
 
     /** Reads a sequencer's nodes as {@code 0=host:port,1=host:port}. The list may be empty. */
-    public static SettingReader<String> numberedEndpoints() {
+    static SettingReader<String> numberedEndpoints() {
         return text -> {
             final String[] nodes = text.split("\\h*,\\h*", -1);
             for (int i = 0; i < nodes.length && !text.isEmpty(); i++) {
@@ -142,7 +142,7 @@ public final class Readers {
     }
 
     /** Reads a principal's name. */
-    public static SettingReader<String> principal() {
+    static SettingReader<String> principal() {
         return text -> {
             if (!Principal.isName(text)) {
                 throw new IllegalArgumentException(Principal.RULE);
@@ -152,7 +152,7 @@ public final class Readers {
     }
 
     /** Reads an Aeron channel URI. */
-    public static SettingReader<String> channel() {
+    static SettingReader<String> channel() {
         return text -> {
             channelOf(text);
             return text;
@@ -160,7 +160,7 @@ public final class Readers {
     }
 
     /** Reads a gateway's channel, which may be empty. Commas separate members, and semicolons partitions. */
-    public static SettingReader<String> gatewayChannel() {
+    static SettingReader<String> gatewayChannel() {
         return text -> {
             if (!text.isEmpty()) {
                 final ChannelUri channel = channelOf(text.split(";|,\\s*aeron:", -1)[0].strip());
@@ -174,7 +174,7 @@ public final class Readers {
     }
 
     /** Reads a comma-separated list, which may be empty. */
-    public static <T> SettingReader<List<T>> list(final SettingReader<T> reader) {
+    static <T> SettingReader<List<T>> list(final SettingReader<T> reader) {
         return text -> {
             final List<T> values = new ArrayList<>();
             if (!text.isEmpty()) {
@@ -187,7 +187,7 @@ public final class Readers {
     }
 
     /** Reads a path and makes it absolute. */
-    public static SettingReader<Path> path() {
+    static SettingReader<Path> path() {
         return text -> {
             try {
                 return ValueSyntax.path(text).toAbsolutePath().normalize();
@@ -198,13 +198,13 @@ public final class Readers {
     }
 
     /** Reads an optional value, which is absent if the text is empty. */
-    public static <T> SettingReader<Optional<T>> optional(final SettingReader<T> reader) {
+    static <T> SettingReader<Optional<T>> optional(final SettingReader<T> reader) {
         final Function<String, Optional<T>> present = text -> Optional.of(reader.read(text));
         return text -> text.isEmpty() ? Optional.empty() : present.apply(text);
     }
 
     /** Formats a duration so that {@link #durationMs} can read it. */
-    public static String formatMs(final long ms) {
+    static String formatMs(final long ms) {
         if (ms > 86_400_000 && ms % 86_400_000 == 0) {
             return ms / 86_400_000 + "d";
         }

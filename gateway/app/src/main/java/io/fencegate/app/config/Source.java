@@ -20,7 +20,7 @@ import java.util.TreeSet;
  */
 public record Source(String origin, Map<String, String> values) {
     /** System properties with this prefix are settings. */
-    public static final String PROPERTY_PREFIX = "fencegate.";
+    static final String PROPERTY_PREFIX = "fencegate.";
 
     /** System properties that the launcher sets, and that are not settings. */
     private static final Set<String> LAUNCHER_PROPERTIES = Set.of("home", "profile");

@@ -61,7 +61,7 @@ public final class Components implements AutoCloseable {
      *
      * @throws StoppedException if shutdown was requested
      */
-    public void checkDuringStartUp() {
+    void checkDuringStartUp() {
         if (isShutdownRequested.getAsBoolean()) {
             throw new StoppedException();
         }

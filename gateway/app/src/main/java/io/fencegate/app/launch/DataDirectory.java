@@ -125,7 +125,7 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws CommandException USAGE if the marker file cannot be created
      */
-    public static void markJournal(final Path directory) {
+    static void markJournal(final Path directory) {
         mark(directory, JOURNAL_MARK);
     }
 
@@ -148,7 +148,7 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws CommandException USAGE if there is no such directory
      */
-    public static Path findJournal(final Path directory) {
+    static Path findJournal(final Path directory) {
         if (!Files.isDirectory(directory)) {
             throw new CommandException(ExitCode.USAGE, "no such directory: dir=" + directory);
         }

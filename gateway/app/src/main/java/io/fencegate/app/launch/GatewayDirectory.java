@@ -65,7 +65,7 @@ public final class GatewayDirectory {
      * Returns the floor for {@code up}: the operator's, or none if nothing was ever granted in the directory. Call it
      * before the sequencer starts.
      */
-    public static Floor floorOf(final Path directory, final Floor given) {
+    static Floor floorOf(final Path directory, final Floor given) {
         if (given.isTold() || DataDirectory.hadJournal(directory)) {
             return given;
         }
@@ -76,7 +76,7 @@ public final class GatewayDirectory {
     }
 
     /** Records the number of members that {@code up} runs here. */
-    public static void mark(final Path directory, final int count) {
+    static void mark(final Path directory, final int count) {
         DataDirectory.mark(directory, markOf(count));
     }
 

@@ -74,7 +74,7 @@ public final class GatewayMembers {
      *
      * @throws CommandException USAGE if the settings or the directory are invalid
      */
-    public static GatewayMembers all(
+    static GatewayMembers all(
             final Configuration configuration,
             final Path directory,
             final Terminal terminal,
@@ -97,7 +97,7 @@ public final class GatewayMembers {
     }
 
     /** Returns the size of the cluster. */
-    public int count() {
+    int count() {
         return addresses.size();
     }
 

@@ -135,7 +135,7 @@ public final class Gateways {
      * @return that floor, or {@link Floor#NONE} if none was given and no fence can be missing
      * @throws CommandException USAGE if the journal's directory is unusable or holds something else
      */
-    public static Floor floorOf(final Configuration configuration, final Path directory, final Floor given) {
+    static Floor floorOf(final Configuration configuration, final Path directory, final Floor given) {
         if (DataDirectory.hadJournal(directory)) {
             return given;
         }

@@ -63,7 +63,7 @@ public final class SharedMemory {
      *
      * @param directory the data directory
      */
-    public Path driver(final Path directory) {
+    Path driver(final Path directory) {
         return parent.resolve("fencegate-driver-" + crc(directory));
     }
 
@@ -169,7 +169,7 @@ public final class SharedMemory {
      *
      * @throws CommandException USAGE if there is not enough space; the message gives the needed and free amounts
      */
-    public static void require(final List<Path> aeronDirectories) {
+    static void require(final List<Path> aeronDirectories) {
         prepare(aeronDirectories.get(0).getParent());
         require(aeronDirectories, new MediaDriver.Context());
     }

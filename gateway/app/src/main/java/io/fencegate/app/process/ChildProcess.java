@@ -55,7 +55,7 @@ public final class ChildProcess implements AutoCloseable {
      * @param directory the directory for the log
      * @param main the main class and its arguments
      */
-    public static ChildProcess start(final String name, final Path directory, final List<String> main) {
+    static ChildProcess start(final String name, final Path directory, final List<String> main) {
         return start(name, directory, flags(), main);
     }
 

@@ -56,12 +56,12 @@ public final class ClientOptions {
     private ConnectionString url = ConnectionString.parse(ConnectionString.LOCAL);
 
     /** Returns whether {@code --print-config} was given. */
-    public boolean printOnly() {
+    boolean printOnly() {
         return configuration.printOnly();
     }
 
     /** Returns the absolute path of the local data directory. */
-    public Path directory(final Terminal terminal) {
+    Path directory(final Terminal terminal) {
         return url.directory()
                 .filter(given -> !hasDirectoryFlag())
                 .map(given -> given.toAbsolutePath().normalize())
@@ -69,7 +69,7 @@ public final class ClientOptions {
     }
 
     /** Reads and validates the configuration. */
-    public Configuration read(final Terminal terminal) {
+    Configuration read(final Terminal terminal) {
         url = parseUrl(terminal);
         final List<Source> defaults = new ArrayList<>();
         final Path endpoints = LocalEndpoints.file(directory(terminal));

@@ -61,7 +61,10 @@ public final class GatewayConnection implements AutoCloseable {
 
     /** Starts to add the streams of a session for writes and reads. */
     static GatewayConnection ofSession(
-            final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> onLost) {
+            final Aeron aeron,
+            final GatewayPlace gateway,
+            final FragmentHandler handler,
+            final Consumer<String> onLost) {
         return new GatewayConnection(
                 aeron, gateway, GatewayStreams.REQUESTS_ID, GatewayStreams.ANSWERS_ID, handler, onLost);
     }
@@ -73,7 +76,10 @@ public final class GatewayConnection implements AutoCloseable {
      * @param onLost receives the reason, as {@code name=value}, when the connection becomes unusable
      */
     public static GatewayConnection ofReplay(
-            final Aeron aeron, final GatewayPlace gateway, final FragmentHandler handler, final Consumer<String> onLost) {
+            final Aeron aeron,
+            final GatewayPlace gateway,
+            final FragmentHandler handler,
+            final Consumer<String> onLost) {
         return new GatewayConnection(
                 aeron, gateway, GatewayStreams.REPLAYS_ID, GatewayStreams.RECORDS_ID, handler, onLost);
     }

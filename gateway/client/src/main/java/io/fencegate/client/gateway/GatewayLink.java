@@ -385,7 +385,8 @@ public final class GatewayLink implements AutoCloseable {
             return new RefusedException(helloRefusal, "", 0, "refused=Hello");
         }
         if (finder != null) {
-            return NotReachableException.ofGateway("unreachable=gateway " + details + noLeaderReport(), link.lastError());
+            return NotReachableException.ofGateway(
+                    "unreachable=gateway " + details + noLeaderReport(), link.lastError());
         }
         final String refusal = helloRefusal == null ? "" : " verdict=" + helloRefusal;
         return NotReachableException.ofGateway(
@@ -398,7 +399,7 @@ public final class GatewayLink implements AutoCloseable {
     }
 
     /** Returns the transport's last error, or null. */
-    public Throwable lastError() {
+    Throwable lastError() {
         return link.lastError();
     }
 

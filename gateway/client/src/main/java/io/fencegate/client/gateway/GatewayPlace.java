@@ -85,7 +85,8 @@ public final class GatewayPlace {
             }
             members.add(new GatewayPlace(address.channel, address.responseChannel, login, true, List.of()));
         }
-        return new GatewayPlace(members.get(0).channel, members.get(0).responseChannel, login, false, List.copyOf(members));
+        return new GatewayPlace(
+                members.get(0).channel, members.get(0).responseChannel, login, false, List.copyOf(members));
     }
 
     /**

@@ -150,7 +150,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (!hasCapacity() || !onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length))) {
+        if (!hasCapacity()
+                || !onOffered(publisher.write(handle, token, sequence, payloadCrc, buffer, offset, length))) {
             return false;
         }
         pending++;
@@ -174,7 +175,8 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     /** Lets the gateway journal what a fenced writer was about to write. Returns false if that must be tried again. */
     private boolean describePendingWrite(final WriterSession writer) {
         // An old gateway's refusals of this message and of Identify take two response slots.
-        final boolean isDue = isPendingWriteSupported && writer.window().unsent() > 0 && pending + 2 < responsesPendingMax;
+        final boolean isDue =
+                isPendingWriteSupported && writer.window().unsent() > 0 && pending + 2 < responsesPendingMax;
         return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 

@@ -110,7 +110,8 @@ public final class LeaseCalls implements AutoCloseable {
         this.access = new AccessCalls(this, context.clientId());
         final SequencerLink.Settings settings = new SequencerLink.Settings(
                 context.ingressEndpoints(), context.egressChannel(), context.login(), clientId, context.label(), times);
-        this.handles = new LeaseHandles(new SequencerLink(settings, link, context.chance()), context, timer, isSoleHolder);
+        this.handles =
+                new LeaseHandles(new SequencerLink(settings, link, context.chance()), context, timer, isSoleHolder);
     }
 
     /**
@@ -270,7 +271,8 @@ public final class LeaseCalls implements AutoCloseable {
         if (response.verdict() == LeaseVerdict.LEASE_LOST) {
             final LeaseEnd end = response.end();
             throw new LeaseLostException(
-                    new LeaseLoss(resource, token, end, response.token(), response.holder()), response.holderIdentity());
+                    new LeaseLoss(resource, token, end, response.token(), response.holder()),
+                    response.holderIdentity());
         }
         if (response.verdict() != LeaseVerdict.REVOKED) {
             throw Refusals.of(resource, token, response);
@@ -293,7 +295,8 @@ public final class LeaseCalls implements AutoCloseable {
         final List<HeldLease> leases = new ArrayList<>();
         String last = "";
         while (last != null) {
-            final LeaseAnswer response = handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
+            final LeaseAnswer response =
+                    handles.call(LeaseCommand.list(clientId, handles.nextRequestId(), prefix, last));
             if (response.verdict() != null) {
                 throw Refusals.of(prefix, 0, response);
             }

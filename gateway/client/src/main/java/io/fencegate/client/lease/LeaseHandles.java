@@ -41,7 +41,10 @@ final class LeaseHandles implements AutoCloseable {
     private Throwable thrown;
 
     LeaseHandles(
-            final SequencerLink link, final LeaseCalls.Place context, final CallTimer timer, final boolean isSoleHolder) {
+            final SequencerLink link,
+            final LeaseCalls.Place context,
+            final CallTimer timer,
+            final boolean isSoleHolder) {
         this.link = link;
         this.abandoned = new AbandonedAcquires(isSoleHolder);
         this.waits = new LeaseWaits(this, timer);

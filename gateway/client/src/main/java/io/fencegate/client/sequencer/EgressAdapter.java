@@ -176,7 +176,8 @@ public final class EgressAdapter {
         }
         refused.wrap(body, 0, blockLength, header.version());
         final LeaseVerdict verdict = LeaseVerdict.ofCode(refused.verdict());
-        final LeaseAnswer response = verdict == null ? null : session.due(null, refused.clientId(), refused.requestId());
+        final LeaseAnswer response =
+                verdict == null ? null : session.due(null, refused.clientId(), refused.requestId());
         if (response != null && verdict == LeaseVerdict.NOT_FOUNDED) {
             response.onNotFounded();
         } else if (response != null) {

@@ -20,7 +20,11 @@ public final class Refusals {
         return switch (response.verdict()) {
             case DENIED ->
                 new DeniedException(
-                        resource, response.token(), response.holder(), response.remainingMs(), response.holderIdentity());
+                        resource,
+                        response.token(),
+                        response.holder(),
+                        response.remainingMs(),
+                        response.holderIdentity());
             case WAIT_TIMED_OUT ->
                 new WaitTimedOutException(resource, response.token(), response.holder(), response.holderIdentity());
             case WAIT_CANCELLED -> new WaitCancelledException(resource);

@@ -18,7 +18,7 @@ package io.fencegate.cluster.config;
 public record MaintenanceConfig(
         long snapshotLength, long lagLengthMax, long lagMs, long stuckMs, long silenceMs, long logBudget) {
     /** The log budget of a node that keeps the log for as long as any member may need it. */
-    public static final long NO_LOG_BUDGET = 0;
+    static final long NO_LOG_BUDGET = 0;
 
     /** The default snapshot interval: 64 MiB of log, which takes a few seconds to replay. */
     public static final long SNAPSHOT_LENGTH_DEFAULT = 64L << 20;

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class StatusExchange implements AutoCloseable {
     /** The ID of the status stream. */
-    public static final int STREAM_ID = 5201;
+    static final int STREAM_ID = 5201;
 
     /** The feature level of a member that reports none. */
     public static final int FEATURE_LEVEL_INITIAL = 1;

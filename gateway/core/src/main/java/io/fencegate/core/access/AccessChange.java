@@ -14,7 +14,7 @@ public record AccessChange(long clientId, long requestId, long revisionExpected,
     public static final AccessChange NONE = new AccessChange(0, 0, 0, true, new AccessRule("", "", 0));
 
     /** Returns whether both have the same client ID and request ID. */
-    public boolean isSameRequest(final AccessChange other) {
+    boolean isSameRequest(final AccessChange other) {
         return other.clientId == clientId && other.requestId == requestId;
     }
 }

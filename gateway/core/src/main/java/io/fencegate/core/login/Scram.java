@@ -61,7 +61,7 @@ public final class Scram {
     }
 
     /** Computes HMAC-SHA256. */
-    public static byte[] hmac(final byte[] key, final byte[] message) {
+    static byte[] hmac(final byte[] key, final byte[] message) {
         final HMac mac = new HMac(new SHA256Digest());
         mac.init(new KeyParameter(key));
         mac.update(message, 0, message.length);

@@ -27,7 +27,7 @@ public final class ServerSignature {
     }
 
     /** Returns whether the client has requested a signature. */
-    public static boolean isRequested(final LoginHello hello) {
+    static boolean isRequested(final LoginHello hello) {
         return Arrays.equals(hello.nonce(), 0, REQUEST.length, REQUEST, 0, REQUEST.length);
     }
 

@@ -29,17 +29,17 @@ import org.agrona.IoUtil;
  */
 public record MemberJournalFiles(Path journal) {
     /** {@return the directory of a copy in progress} */
-    public Path copy() {
+    Path copy() {
         return journal.resolveSibling(journal.getFileName() + ".copy");
     }
 
     /** {@return the directory of the last journal that was given up} */
-    public Path damaged() {
+    Path damaged() {
         return journal.resolveSibling(journal.getFileName() + ".damaged");
     }
 
     /** {@return whether the journal directory exists and is not empty} */
-    public boolean hasJournal() {
+    boolean hasJournal() {
         if (Files.notExists(journal)) {
             return false;
         }
@@ -57,7 +57,7 @@ public record MemberJournalFiles(Path journal) {
      * @param complete a verified sibling of the journal directory
      * @param role the role to store in it first
      */
-    public void install(final Path complete, final JournalRole role) {
+    void install(final Path complete, final JournalRole role) {
         role.store(complete);
         if (hasJournal()) {
             IoUtil.delete(damaged().toFile(), false);

@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public record BootstrapConfig(int members, long tickMs, LeaseLimits limits) {
     /** Part of every digest in existing logs, so it never changes: new rules come with a {@link FeatureLevel}. */
-    public static final int RULES_VERSION = 1;
+    static final int RULES_VERSION = 1;
 
     /** Part of every digest in existing logs, so it never changes: newer versions come with a {@link FeatureLevel}. */
     private static final int BOOTSTRAP_PROTOCOL_VERSION = 1;

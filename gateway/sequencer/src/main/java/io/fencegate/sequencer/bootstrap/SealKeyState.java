@@ -18,7 +18,7 @@ import java.util.List;
  */
 public record SealKeyState(long revision, List<Long> fingerprints, long retirementPosition, ChangeKeyCommand last) {
     /** The maximum number of live keys: the one being retired and its replacement. */
-    public static final int KEYS_MAX = 2;
+    static final int KEYS_MAX = 2;
 
     /** The state before the first key. */
     public static final SealKeyState NONE = new SealKeyState(0, List.of(), 0, null);

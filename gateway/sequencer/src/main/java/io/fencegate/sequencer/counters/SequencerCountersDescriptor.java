@@ -95,13 +95,13 @@ public final class SequencerCountersDescriptor {
     public static final int FEATURE_LEVEL_TYPE_ID = 5224;
 
     /** The offset of the member ID in a key. */
-    public static final int MEMBER_ID_OFFSET = MaintenanceCounters.MEMBER_ID_OFFSET;
+    static final int MEMBER_ID_OFFSET = MaintenanceCounters.MEMBER_ID_OFFSET;
 
     /** The offset of the code in a key. */
-    public static final int CODE_OFFSET = MEMBER_ID_OFFSET + Integer.BYTES;
+    static final int CODE_OFFSET = MEMBER_ID_OFFSET + Integer.BYTES;
 
     /** The length of a key in bytes. */
-    public static final int KEY_LENGTH = MaintenanceCounters.KEY_LENGTH;
+    static final int KEY_LENGTH = MaintenanceCounters.KEY_LENGTH;
 
     /** The code of this node's session limit. The other limit codes are those of {@link LeaseLimit}. */
     public static final int SESSIONS_LIMIT_CODE = 0;

@@ -9,7 +9,7 @@ import io.aeron.cluster.service.Cluster;
  *
  * <p>Its state comes only from the log, and all timestamps are those of log entries. Runs on the service thread.
  */
-public final class TickTimer {
+final class TickTimer {
     private static final long CONTINUE_DELAY_MS = 1;
 
     private final long tickMs;
@@ -17,31 +17,31 @@ public final class TickTimer {
     private boolean isRunning;
 
     /** Creates a stopped timer with the given tick interval. */
-    public TickTimer(final long tickMs) {
+    TickTimer(final long tickMs) {
         this.tickMs = tickMs;
     }
 
     /** Schedules the next tick, unless one is already scheduled. */
-    public void start(final Cluster cluster, final long timestamp) {
+    void start(final Cluster cluster, final long timestamp) {
         if (!isRunning) {
             schedule(cluster, timestamp + tickMs);
         }
     }
 
     /** Schedules the next tick as soon as possible, to continue unfinished work. Commands are applied in between. */
-    public void scheduleSoon(final Cluster cluster, final long timestamp) {
+    void scheduleSoon(final Cluster cluster, final long timestamp) {
         schedule(cluster, timestamp + CONTINUE_DELAY_MS);
     }
 
     /** Reschedules a running timer, because the previous leader's may be lost or late. */
-    public void onNewTerm(final Cluster cluster, final long timestamp) {
+    void onNewTerm(final Cluster cluster, final long timestamp) {
         if (isRunning) {
             schedule(cluster, timestamp + tickMs);
         }
     }
 
     /** Returns whether a fired timer is the last one scheduled. If so, the timer is now stopped. */
-    public boolean onFired(final long firedId) {
+    boolean onFired(final long firedId) {
         if (!isRunning || firedId != timerId) {
             return false;
         }
@@ -50,17 +50,17 @@ public final class TickTimer {
     }
 
     /** Returns the last timer ID used, or 0 before the first. */
-    public long timerId() {
+    long timerId() {
         return timerId;
     }
 
     /** Returns whether a timer is scheduled and has not yet fired. */
-    public boolean isRunning() {
+    boolean isRunning() {
         return isRunning;
     }
 
     /** Restores the state from a snapshot. The scheduled timer itself is in the consensus module's snapshot. */
-    public void restore(final long lastTimerId, final boolean wasRunning) {
+    void restore(final long lastTimerId, final boolean wasRunning) {
         timerId = lastTimerId;
         isRunning = wasRunning;
     }

@@ -12,45 +12,45 @@ import io.fencegate.storage.session.SessionEnd;
  */
 public final class DutyCycle {
     /** The most active connections that one cycle polls. */
-    public static final int ACTIVE_POLLS_PER_CYCLE = 64;
+    static final int ACTIVE_POLLS_PER_CYCLE = 64;
 
     /** The idle connections that one cycle polls, if there are at most {@link #IDLE_MANY}. */
-    public static final int IDLE_POLLS_PER_CYCLE = 4;
+    static final int IDLE_POLLS_PER_CYCLE = 4;
 
     /**
      * More idle connections than this do not stay in the CPU cache, so an empty poll costs as much as a step of a
      * write.
      */
-    public static final int IDLE_MANY = 64;
+    static final int IDLE_MANY = 64;
 
     /** The idle connections that one cycle polls, if there are more than {@link #IDLE_MANY}. */
-    public static final int IDLE_POLLS_PER_CYCLE_IF_MANY = 1;
+    static final int IDLE_POLLS_PER_CYCLE_IF_MANY = 1;
 
     /**
      * With many idle connections, and active ones that send nothing, only one in this many cycles polls an idle one.
      */
-    public static final int CYCLES_PER_IDLE_POLL = 4;
+    static final int CYCLES_PER_IDLE_POLL = 4;
 
     /**
      * With many idle connections, a cycle polls one more for this many requests, so that long cycles do not starve
      * them.
      */
-    public static final int REQUESTS_PER_IDLE_POLL = 8;
+    static final int REQUESTS_PER_IDLE_POLL = 8;
 
     /** The idle connections that are polled before the event loop sleeps, which may take a millisecond. */
-    public static final int IDLE_POLLS_BEFORE_SLEEP = 256;
+    static final int IDLE_POLLS_BEFORE_SLEEP = 256;
 
     /** A connection becomes idle after this long without a request, unless it has pending responses. */
     public static final long IDLE_AFTER_NS = 10_000_000L;
 
     /** The most fragments that one cycle reads from one connection. */
-    public static final int FRAGMENTS_PER_CYCLE = 16;
+    static final int FRAGMENTS_PER_CYCLE = 16;
 
     /** The interval at which sessions are checked for disconnects and timeouts. */
-    public static final long SESSION_CHECK_INTERVAL_NS = 1_000_000L;
+    static final long SESSION_CHECK_INTERVAL_NS = 1_000_000L;
 
     /** The most sessions that one cycle checks. */
-    public static final int SESSION_CHECKS_PER_CYCLE = 64;
+    static final int SESSION_CHECKS_PER_CYCLE = 64;
 
     private final ConnectionList connections = new ConnectionList();
 

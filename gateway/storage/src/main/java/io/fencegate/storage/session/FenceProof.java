@@ -31,7 +31,7 @@ public final class FenceProof {
     }
 
     /** Completes the refusal of an open with the resource's fence. */
-    public void addTo(final int handle, final Answer refusal) {
+    void addTo(final int handle, final Answer refusal) {
         final long token = fences.token(handle);
         final long clientId = fences.clientId(handle);
         final int length = fences.copyName(handle, name, 0);

@@ -17,7 +17,7 @@ import io.fencegate.core.fence.FenceTable;
  */
 public final class RefusalLimit {
     /** Bounds the total, so that a client that cycles through all resources cannot fill the disk either. */
-    public static final int RESOURCES_PER_SECOND = 32;
+    static final int RESOURCES_PER_SECOND = 32;
 
     private static final int OMITTED_BITS = 20;
     private static final int OMITTED_MAX = (1 << OMITTED_BITS) - 1;

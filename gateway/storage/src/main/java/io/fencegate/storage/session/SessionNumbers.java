@@ -8,7 +8,7 @@ package io.fencegate.storage.session;
  */
 public final class SessionNumbers {
     /** The highest generation for which numbers are positive. */
-    public static final long GENERATION_MAX = Integer.MAX_VALUE;
+    static final long GENERATION_MAX = Integer.MAX_VALUE;
 
     private static final long COUNT_MAX = 0xFFFF_FFFFL;
 

@@ -21,7 +21,7 @@ public final class ClientLog {
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** The kinds of message that share a rate limit. */
-    public enum Topic {
+    enum Topic {
         CONNECTION,
         LOST_LOCK,
         GIVE_UP,
@@ -38,7 +38,7 @@ public final class ClientLog {
     }
 
     /** Logs on this thread, which must not hold the loop's mutex: a log handler is user code. */
-    public void warn(final Topic topic, final String message) {
+    void warn(final Topic topic, final String message) {
         final String admitted = admit(topic, message);
         if (admitted != null) {
             Callbacks.runGuarded(() -> LOGGER.log(Level.WARNING, admitted));

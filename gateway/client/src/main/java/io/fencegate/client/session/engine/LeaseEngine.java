@@ -209,7 +209,7 @@ public final class LeaseEngine {
         return session;
     }
 
-    public long clientId() {
+    long clientId() {
         return clientId;
     }
 

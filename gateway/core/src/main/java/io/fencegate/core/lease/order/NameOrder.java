@@ -49,7 +49,7 @@ public final class NameOrder {
     }
 
     /** Copies a name into a new buffer. */
-    public static DirectBuffer copy(final DirectBuffer buffer, final int offset, final int length) {
+    static DirectBuffer copy(final DirectBuffer buffer, final int offset, final int length) {
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         return new UnsafeBuffer(bytes);

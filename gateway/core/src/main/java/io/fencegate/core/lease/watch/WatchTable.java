@@ -111,7 +111,7 @@ public final class WatchTable {
     }
 
     /** Returns a watch, or null if there is none. */
-    public Watch find(final long clientId, final long requestId) {
+    Watch find(final long clientId, final long requestId) {
         for (Watch watch = watches.first(); watch != null; watch = watch.next()) {
             if (watch.requestId() == requestId && watch.clientId() == clientId) {
                 return watch;
