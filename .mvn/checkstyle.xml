@@ -20,6 +20,16 @@
         <property name="format" value="printStackTrace\("/>
         <property name="message" value="No stack trace on the terminal."/>
     </module>
+    <module name="RegexpSingleline">
+        <property name="id" value="blockTags"/>
+        <property name="format" value="^\s*(/\*\*|\*) .*[^{ *] @(return|param|throws) "/>
+        <property name="message" value="Javadoc ignores a block tag in mid-line: start a line with it."/>
+    </module>
+    <module name="SuppressionSingleFilter">
+        <!-- The rule applies to the shipped sources. -->
+        <property name="id" value="blockTags"/>
+        <property name="files" value="[/\\]src[/\\]test[/\\]|[/\\]io[/\\]fencegate[/\\](benchmarks|verification)[/\\]"/>
+    </module>
     <module name="TreeWalker">
         <module name="MethodLength">
             <property name="max" value="60"/>
