@@ -20,7 +20,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * <p>Not thread-safe.
  */
 public final class WriterSessions {
-    private static final int OPENS_PER_CYCLE = 64;
+    private static final int REOPENS_PER_CYCLE = 64;
 
     /** Each value starts a chain, newest first. */
     private final Long2ObjectHashMap<WriterSession> byToken = new Long2ObjectHashMap<>();
@@ -28,6 +28,7 @@ public final class WriterSessions {
     private final Queue<WriterSession> busy = new ArrayDeque<>();
     private final Queue<WriterSession> awaitingRoom = new ArrayDeque<>();
     private final Queue<WriterSession> awaitingOpen = new ArrayDeque<>();
+    private final Queue<WriterSession> awaitingReopen = new ArrayDeque<>();
 
     /** The lost opens of closed writers, oldest first. The writers are not kept, because their windows are large. */
     private final Map<GrantId, LostOpens> lostOpensOfClosed = new LinkedHashMap<>();
@@ -114,7 +115,7 @@ public final class WriterSessions {
 
     /** {@return whether writers wait for their turn to send} */
     public boolean hasBacklog() {
-        return !awaitingRoom.isEmpty() || !awaitingOpen.isEmpty();
+        return !awaitingRoom.isEmpty() || !awaitingOpen.isEmpty() || !awaitingReopen.isEmpty();
     }
 
     /** Runs one duty cycle, and returns the work count. */
@@ -124,14 +125,15 @@ public final class WriterSessions {
             all().forEach(this::wake);
             sessionNumber = port.number();
         }
-        int workCount = sendWaiting(nowNs, port);
+        // A caller waits for a first open, so new writers must not overtake it.
+        int workCount = sendWaiting(nowNs, port) + open(awaitingOpen, Integer.MAX_VALUE, nowNs, port);
         for (int count = busy.size(); count > 0; count--) {
             final WriterSession writer = busy.remove();
             writer.isInBusyQueue = false;
             workCount += writer.work(nowNs, port);
             requeue(writer, port);
         }
-        return port.number() == SessionPort.NONE && port.refusal() == null ? workCount : workCount + open(nowNs, port);
+        return workCount + open(awaitingReopen, REOPENS_PER_CYCLE, nowNs, port);
     }
 
     /** Runs before the busy writers, which would otherwise take all the room that responses have made. */
@@ -149,16 +151,19 @@ public final class WriterSessions {
         return workCount;
     }
 
-    private int open(final long nowNs, final SessionPort port) {
+    private int open(final Queue<WriterSession> queue, final int limit, final long nowNs, final SessionPort port) {
+        if (port.number() == SessionPort.NONE && port.refusal() == null) {
+            return 0;
+        }
         int workCount = 0;
-        for (int count = Math.min(OPENS_PER_CYCLE, awaitingOpen.size()); count > 0; count--) {
-            final WriterSession writer = awaitingOpen.element();
+        for (int count = Math.min(limit, queue.size()); count > 0; count--) {
+            final WriterSession writer = queue.element();
             workCount += writer.work(nowNs, port);
             if (writer.onlyNeedsOpen(port) && !writer.isBackingOff()) {
                 // The session is full, so the others could not open either.
                 break;
             }
-            awaitingOpen.remove().isInOpenQueue = false;
+            queue.remove().isInOpenQueue = false;
             requeue(writer, port);
         }
         return workCount;
@@ -168,7 +173,7 @@ public final class WriterSessions {
         if (writer.onlyNeedsOpen(port)) {
             if (!writer.isInOpenQueue) {
                 writer.isInOpenQueue = true;
-                awaitingOpen.add(writer);
+                (writer.life().state() == WriterState.OPENING ? awaitingOpen : awaitingReopen).add(writer);
             }
         } else if (writer.onlyNeedsRoom(port)) {
             if (!writer.isInRoomQueue) {

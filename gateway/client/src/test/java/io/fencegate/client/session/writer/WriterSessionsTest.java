@@ -73,6 +73,19 @@ class WriterSessionsTest {
     }
 
     @Test
+    void aNewWriterDoesNotOvertakeAFirstOpenThatWaitsForRoom() {
+        port.isFull = true;
+        final WriterSession waiting = add(1);
+        writers.work(1, port);
+        add(2);
+
+        port.isFull = false;
+        writers.work(1, port);
+        waiting.onOpened(1, opened(waiting));
+        assertEquals(WriterState.OPEN, waiting.life().state());
+    }
+
+    @Test
     void aBorrowedWindowGrowsWithItsContentsAndGoesToTheNextWriter() {
         final WriterSession writer = open(1);
         final WriterSession next = open(2);
@@ -123,11 +136,16 @@ class WriterSessionsTest {
                 writer.window().unsentCrc(), writer.window().unsentLength()));
     }
 
-    private WriterSession open(final int serial) {
+    private WriterSession add(final int serial) {
         final Grant grant = new Grant("orders/" + serial, Token.of(1, serial), 11, 20_000, 0);
         final WriterSession writer =
                 new WriterSession(grant, pool, new CallTimes(1_000, 100, 10, 80), 10_000, bound -> 0);
         writers.add(writer, 1);
+        return writer;
+    }
+
+    private WriterSession open(final int serial) {
+        final WriterSession writer = add(serial);
         writers.work(1, port);
         writer.onOpened(port.openId, opened(writer));
         writers.work(1, port);
