@@ -88,7 +88,7 @@ final class Doors {
         final Class<?> wayType = line("ResponseTarget");
         final Object way =
                 LINE.findConstructor(wayType, MethodType.methodType(void.class)).invoke();
-        LINE.findVirtual(wayType, "to", MethodType.methodType(void.class, ExclusivePublication.class))
+        LINE.findVirtual(wayType, "select", MethodType.methodType(void.class, ExclusivePublication.class))
                 .invoke(way, publication);
         final MethodType type = MethodType.methodType(
                 void.class, wayType, GatewayFacts.class, RecordReader.class, OlderRecords.class, FenceTable.class);
