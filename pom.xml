@@ -133,6 +133,8 @@
         <jvm.flags.jdk/>
         <!-- How many JVMs share the test classes of a module: most of them wait more than they compute. -->
         <test.forks>2</test.forks>
+        <!-- Seconds for all the tests that one of those JVMs runs. Each test also has a timeout of its own. -->
+        <test.fork.timeout>900</test.fork.timeout>
         <!-- Flags of those JVMs, and of the processes that tests start with the flags of their own JVM. Each lives for seconds,
              on two cores: the optimising compiler costs it more than it gives. -->
         <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djava.lang.Integer.IntegerCache.high=16384</test.jvm.flags>
@@ -363,7 +365,7 @@
                         <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <excludedGroups>${tests.excluded}</excludedGroups>
-                        <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
+                        <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <systemPropertyVariables>
                             <root.directory>${root.directory}</root.directory>
@@ -452,7 +454,7 @@
                         <argLine>${jvm.flags} ${jvm.flags.jdk} ${test.jvm.flags} -XX:+EnableDynamicAgentLoading -Xmx1g</argLine>
                         <forkCount>${test.forks}</forkCount>
                         <excludedGroups>${tests.excluded}</excludedGroups>
-                        <forkedProcessTimeoutInSeconds>900</forkedProcessTimeoutInSeconds>
+                        <forkedProcessTimeoutInSeconds>${test.fork.timeout}</forkedProcessTimeoutInSeconds>
                         <redirectTestOutputToFile>true</redirectTestOutputToFile>
                         <systemPropertyVariables>
                             <root.directory>${root.directory}</root.directory>
@@ -671,6 +673,7 @@
             <properties>
                 <tests.full>true</tests.full>
                 <tests.excluded/>
+                <test.fork.timeout>3600</test.fork.timeout>
             </properties>
         </profile>
         <profile>
