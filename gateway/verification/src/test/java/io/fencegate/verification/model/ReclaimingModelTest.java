@@ -22,19 +22,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReclaimingModelTest {
     private static final String MODULE = "Reclaiming";
     private static final Duration TIME_LIMIT = Duration.ofMinutes(8);
+    private static final Size SMALL = new Size("{a, b}", 3, 1);
+    private static final Size LARGE = new Size("{a, b, c}", 2, 2);
+
+    /** A minimum that falls needs two fences at once, and a third token between theirs. */
+    private static final Size TWO_FENCES = new Size("{a, b}", 3, 2);
+
     private static final List<Rule> RULES = List.of(
-            new Rule("durable minimum", "NoStaleToken"),
-            new Rule("minimum for absent names", "NoStaleToken"),
-            new Rule("minimum never falls", "NoStaleToken"),
-            new Rule("minimum is exclusive", "NoRepeat"),
-            new Rule("fences without a record only", "RecordsKept"),
-            new Rule("durable deletions only", "RecordsKept"),
-            new Rule("unused fences only", "HoldersUndisturbed"));
+            new Rule("durable minimum", "NoStaleToken", LARGE),
+            new Rule("minimum for absent names", "NoStaleToken", LARGE),
+            new Rule("minimum never falls", "NoStaleToken", TWO_FENCES),
+            new Rule("minimum is exclusive", "NoRepeat", LARGE),
+            new Rule("fences without a record only", "RecordsKept", LARGE),
+            new Rule("durable deletions only", "RecordsKept", LARGE),
+            new Rule("unused fences only", "HoldersUndisturbed", LARGE));
 
     @TempDir
     private Path directory;
 
-    private record Rule(String name, String invariant) {}
+    private record Rule(String name, String invariant, Size size) {}
+
+    private record Size(String names, int tokens, int capacity) {}
 
     static List<Rule> rules() {
         return TestForm.sample(RULES, 0, 3);
@@ -42,8 +50,8 @@ class ReclaimingModelTest {
 
     @Test
     void theInvariantsHoldInEveryState() throws IOException, InterruptedException {
-        final TlcResult result =
-                check("nothing", "NoStaleToken NoRepeat RecordsKept HoldersUndisturbed", TestForm.IS_FULL ? 3 : 2);
+        final TlcResult result = check(
+                "nothing", "NoStaleToken NoRepeat RecordsKept HoldersUndisturbed", TestForm.IS_FULL ? LARGE : SMALL);
 
         assertEquals(TlcResult.HOLDS, result.exitCode(), result.output());
         assertEquals(TestForm.IS_FULL ? 80_262 : 3134, result.distinctStates(), result.output());
@@ -52,7 +60,7 @@ class ReclaimingModelTest {
     @ParameterizedTest
     @MethodSource("rules")
     void anInvariantBreaksWithoutTheRule(final Rule rule) throws IOException, InterruptedException {
-        final TlcResult result = check(rule.name(), rule.invariant(), 3);
+        final TlcResult result = check(rule.name(), rule.invariant(), rule.size());
 
         assertEquals(rule.invariant(), result.violated(), result.output());
     }
@@ -68,16 +76,14 @@ class ReclaimingModelTest {
         assertEquals(named, RULES.stream().map(Rule::name).collect(Collectors.toSet()));
     }
 
-    /** The table has room for all names but one. */
-    private TlcResult check(final String broken, final String invariants, final int names)
+    private TlcResult check(final String broken, final String invariants, final Size size)
             throws IOException, InterruptedException {
-        final String configuration =
-                """
+        final String configuration = """
                 SPECIFICATION Spec
                 CONSTANTS Names = %s TokensMax = %d Capacity = %d CrashesMax = 1 Broken = "%s"
                 INVARIANTS %s
                 CHECK_DEADLOCK FALSE
-                """.formatted(names == 2 ? "{a, b}" : "{a, b, c}", names == 2 ? 3 : 2, names - 1, broken, invariants);
+                """.formatted(size.names(), size.tokens(), size.capacity(), broken, invariants);
         return Tlc.quick(directory, TIME_LIMIT).check(MODULE, configuration);
     }
 }
