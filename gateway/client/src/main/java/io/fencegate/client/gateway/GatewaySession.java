@@ -201,7 +201,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return offerRead(writer.grant().resource());
     }
 
-    /** Tells the gateway, as soon as there is room, that a closed writer's fence is no longer in use. */
+    /** Notifies the gateway, as soon as there is room, that a closed writer's fence is no longer in use. */
     public void onClosed(final WriterSession writer) {
         final int handle = dropRoute(writer);
         if (handle != WriterRoutes.NO_HANDLE) {

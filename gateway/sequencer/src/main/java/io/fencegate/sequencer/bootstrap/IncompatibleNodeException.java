@@ -2,7 +2,7 @@ package io.fencegate.sequencer.bootstrap;
 
 /**
  * Thrown when a node's configuration, keys or release do not match the log. The node must stop, because its responses
- * would differ from those of the other nodes. The one-line message tells the operator what to fix.
+ * would differ from those of the other nodes. The one-line message names the remedy.
  */
 public final class IncompatibleNodeException extends RuntimeException {
     /** What does not match. */
