@@ -123,6 +123,48 @@
         <field name="token" id="1" type="int64" description="Of the fence; only a session's first Pin counts"/>
     </sbe:message>
 
+    <sbe:message name="UseOffsets" id="14" description="Requests OpenedWithOffsets and LastRecordWithOffset in this session; has no response"/>
+
+    <sbe:message name="Append" id="15" description="One part of an atomic, optionally conditional batch of records; the last part gets a WriteAccepted or a WriteRefused">
+        <field name="token" id="1" type="int64" description="Token under which the resource was opened"/>
+        <field name="sequence" id="2" type="int64" description="Of the batch's first record"/>
+        <field name="offsetExpected" id="3" type="int64" description="The offset that the batch's first record must get; -1: any"/>
+        <field name="handle" id="4" type="int32" description="The resource's handle"/>
+        <field name="length" id="5" type="int32" description="Payload bytes of the whole batch"/>
+        <field name="count" id="6" type="uint16" description="Records of the whole batch"/>
+        <field name="index" id="7" type="uint16" description="Of this part's first record in the batch, from 0"/>
+        <field name="flags" id="8" type="uint8" description="io.fencegate.codecs.RecordFlags of every record of the batch"/>
+        <data name="records" id="9" type="payloadEncoding" description="One or more whole records: io.fencegate.codecs.packed.AppendRecords"/>
+    </sbe:message>
+
+    <sbe:message name="Trim" id="16" description="Marks a resource as kept, and gives up its records before an offset">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
+        <field name="token" id="2" type="int64" description="Token under which the resource was opened"/>
+        <field name="sequence" id="3" type="int64" description="The last accepted sequence under this token, 0 if none"/>
+        <field name="offsetBefore" id="4" type="int64" description="The lowest offset that stays readable"/>
+        <field name="handle" id="5" type="int32" description="The resource's handle"/>
+    </sbe:message>
+
+    <sbe:message name="Fetch" id="17" description="Requests records of a resource from an offset on, and may wait for them; on the replay streams">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
+        <field name="recordOffset" id="2" type="int64" description="Offset of the first record requested; -1: the next offset; -2: the first offset"/>
+        <field name="incarnation" id="3" type="int64" description="From an earlier Fetched; 0: any"/>
+        <field name="generationLast" id="4" type="int64" description="Of the record before that one if the reader has seen it, else 0"/>
+        <field name="positionLast" id="5" type="int64" description="Of that record, else 0"/>
+        <field name="lengthMax" id="6" type="int32" description="Most bytes of packed records; the first record is sent even if it is longer"/>
+        <field name="countMax" id="7" type="int32" description="Most records; 0 requests only the bounds"/>
+        <field name="waitMs" id="8" type="int32" description="How long to wait if there is no record to send, in milliseconds"/>
+        <field name="flags" id="9" type="uint8" description="Bit mask of io.fencegate.codecs.FetchModes: 1 linearizable, 2 without the payloads of snapshot chunks"/>
+        <data name="resource" id="10" type="nameEncoding" description="Name of the resource"/>
+    </sbe:message>
+
+    <sbe:message name="ListResources" id="18" description="Requests a page of the resources, in name order; on the replay streams">
+        <field name="correlationId" id="1" type="int64" description="Returned in the response"/>
+        <field name="countMax" id="2" type="int32" description="Most entries"/>
+        <data name="prefix" id="3" type="nameEncoding" description="Selects the names with this prefix; may be empty"/>
+        <data name="after" id="4" type="nameEncoding" description="Selects the names that sort after this one; may be empty"/>
+    </sbe:message>
+
     <!-- gateway to client -->
 
     <sbe:message name="Welcome" id="20" description="The response to an accepted Hello">
@@ -170,7 +212,7 @@
         <field name="sequence" id="2" type="int64" description="Of the Write"/>
         <field name="fenceToken" id="3" type="int64" description="The fence if it differs from the write's token, else 0"/>
         <field name="fenceClientId" id="4" type="int64" description="clientId of the fencing grant, else 0"/>
-        <field name="sequenceExpected" id="5" type="int64" description="The sequence that the gateway expects next, else 0"/>
+        <field name="sequenceExpected" id="5" type="int64" description="The sequence that the gateway expects next, else 0; for OFFSET_MISMATCH, the next offset"/>
         <field name="handle" id="6" type="int32" description="Of the Write"/>
         <field name="verdict" id="7" type="verdictCode" description="The reason for the refusal"/>
     </sbe:message>
@@ -222,6 +264,59 @@
         <field name="position" id="1" type="int64" description="Every requested record up to here has been sent"/>
         <field name="positionEnd" id="2" type="int64" description="Of the journal's last durable record"/>
         <field name="generationTrimmed" id="3" type="int64" description="Of the last record that retention has removed, 0 if there is none"/>
+    </sbe:message>
+
+    <sbe:message name="OpenedWithOffsets" id="33" description="Replaces Opened after UseOffsets, once the journal has offsets">
+        <field name="correlationId" id="1" type="int64" description="Of the Open"/>
+        <field name="token" id="2" type="int64" description="The token that is now the fence"/>
+        <field name="sequenceLast" id="3" type="int64" description="Last accepted sequence under this token, 0 if none"/>
+        <field name="lastToken" id="4" type="int64" description="Token of the last accepted record, 0 if there is none"/>
+        <field name="lastSequence" id="5" type="int64" description="Sequence of the last accepted record"/>
+        <field name="lastGeneration" id="6" type="int64" description="Generation of the last accepted record"/>
+        <field name="lastPosition" id="7" type="int64" description="Position of the last accepted record"/>
+        <field name="offsetBase" id="8" type="int64" description="The next offset minus sequenceLast; negative after a deletion under this token"/>
+        <field name="handle" id="9" type="int32" description="The resource's handle"/>
+        <field name="runningCrc" id="10" type="uint32" description="CRC32C over the payload CRCs of this token's records"/>
+    </sbe:message>
+
+    <sbe:message name="LastRecordWithOffset" id="34" description="Replaces LastRecord after UseOffsets, once the journal has offsets">
+        <field name="correlationId" id="1" type="int64" description="Of the request"/>
+        <field name="token" id="2" type="int64" description="Token of the record"/>
+        <field name="sequence" id="3" type="int64" description="Sequence of the record"/>
+        <field name="generation" id="4" type="int64" description="Generation of the record"/>
+        <field name="position" id="5" type="int64" description="Position of the record"/>
+        <field name="recordOffset" id="6" type="int64" description="Offset of the record"/>
+        <field name="handle" id="7" type="int32" description="The resource's handle"/>
+        <field name="payloadCrc" id="8" type="uint32" description="CRC32C of the payload"/>
+        <data name="payload" id="9" type="payloadEncoding" description="The record's bytes"/>
+    </sbe:message>
+
+    <sbe:message name="Trimmed" id="35" description="The response to a Trim">
+        <field name="correlationId" id="1" type="int64" description="Of the Trim"/>
+        <field name="fenceToken" id="2" type="int64" description="The fence if it differs from the Trim's token, else 0"/>
+        <field name="fenceClientId" id="3" type="int64" description="clientId of the fencing grant, else 0"/>
+        <field name="offsetNext" id="4" type="int64" description="For ACCEPTED and OFFSET_MISMATCH, the resource's next offset; else 0"/>
+        <field name="verdict" id="5" type="verdictCode" description="ACCEPTED once the trim is durable, or the reason for the refusal"/>
+    </sbe:message>
+
+    <sbe:message name="Fetched" id="36" description="The response to a Fetch">
+        <field name="correlationId" id="1" type="int64" description="Of the Fetch"/>
+        <field name="journalId" id="2" type="int64" description="Random identity of the journal"/>
+        <field name="generation" id="3" type="int64" description="The gateway's generation"/>
+        <field name="incarnation" id="4" type="int64" description="Differs from that of an earlier, deleted resource of this name; 0 while there is no record"/>
+        <field name="offsetFirst" id="5" type="int64" description="The lowest offset that can be read"/>
+        <field name="offsetNext" id="6" type="int64" description="The offset after the last durable record"/>
+        <field name="recordOffset" id="7" type="int64" description="Offset of the first record in this message"/>
+        <field name="count" id="8" type="int32" description="Records in this message"/>
+        <field name="verdict" id="9" type="verdictCode" description="FOUND, or the reason for the refusal"/>
+        <data name="records" id="10" type="payloadEncoding" description="io.fencegate.codecs.packed.FetchedRecords"/>
+    </sbe:message>
+
+    <sbe:message name="Resources" id="37" description="The response to a ListResources">
+        <field name="correlationId" id="1" type="int64" description="Of the ListResources"/>
+        <field name="verdict" id="2" type="verdictCode" description="FOUND, or the reason for the refusal"/>
+        <field name="hasMore" id="3" type="uint8" description="1 if there may be resources after this page, else 0"/>
+        <data name="entries" id="4" type="payloadEncoding" description="In byte order of the names: io.fencegate.codecs.packed.ResourceEntries"/>
     </sbe:message>
 
     <!-- client to sequencer -->

@@ -1,7 +1,12 @@
 package io.fencegate.codecs;
 
+import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.codecs.packed.FetchedRecords;
+import io.fencegate.codecs.wire.AppendEncoder;
+import io.fencegate.codecs.wire.FetchedEncoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
+import io.fencegate.codecs.wire.ResourcesEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 
 /** The limits of wire messages. The relations between them are checked when the class is loaded. */
@@ -28,6 +33,27 @@ public final class WireLimits {
     /** Longest message, in bytes: the longest payload and room for the longest fixed part. */
     public static final int MESSAGE_LENGTH_MAX = PAYLOAD_LENGTH_MAX + 256;
 
+    /** Most records of a batch. */
+    public static final int BATCH_COUNT_MAX = 1000;
+
+    /** Most payload bytes of a batch. */
+    public static final int BATCH_LENGTH_MAX = 1024 * 1024;
+
+    /** In place of an offset: not known, or in an {@code Append}, no condition. */
+    public static final long NO_OFFSET = -1;
+
+    /** Length of an {@code Append} without its records, in bytes. */
+    public static final int APPEND_FIXED_LENGTH =
+            HEADER_LENGTH + AppendEncoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
+
+    /** Length of a {@code Fetched} without its records, in bytes. */
+    public static final int FETCHED_FIXED_LENGTH =
+            HEADER_LENGTH + FetchedEncoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
+
+    /** Length of a {@code Resources} without its entries, in bytes. */
+    public static final int RESOURCES_FIXED_LENGTH =
+            HEADER_LENGTH + ResourcesEncoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
+
     /** Longest message to or from the sequencer, in bytes: one fragment of Aeron Cluster at an MTU of 1408. */
     public static final int SEQUENCER_MESSAGE_LENGTH_MAX = 1344;
 
@@ -39,6 +65,12 @@ public final class WireLimits {
         check(NAME_LENGTH_MAX < PAYLOAD_LENGTH_MAX, "a name is shorter than a message");
         check(HEADER_LENGTH + 128 + 2 * NAME_LENGTH_MAX <= SEQUENCER_MESSAGE_LENGTH_MAX, "a command is one fragment");
         check(WRITE_FIXED_LENGTH + PAYLOAD_LENGTH_MAX <= MESSAGE_LENGTH_MAX, "the longest write is a message");
+        check(
+                APPEND_FIXED_LENGTH + AppendRecords.HEAD_LENGTH + PAYLOAD_LENGTH_MAX <= MESSAGE_LENGTH_MAX,
+                "the longest record fits a part of a batch");
+        check(
+                FETCHED_FIXED_LENGTH + FetchedRecords.HEAD_LENGTH + PAYLOAD_LENGTH_MAX <= MESSAGE_LENGTH_MAX,
+                "the longest record can be fetched");
     }
 
     private WireLimits() {}

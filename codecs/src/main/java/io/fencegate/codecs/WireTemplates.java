@@ -1,16 +1,21 @@
 package io.fencegate.codecs;
 
+import io.fencegate.codecs.wire.AppendDecoder;
 import io.fencegate.codecs.wire.CloseDecoder;
+import io.fencegate.codecs.wire.FetchDecoder;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.KeepAliveDecoder;
+import io.fencegate.codecs.wire.ListResourcesDecoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenDecoder;
 import io.fencegate.codecs.wire.PendingWriteDecoder;
 import io.fencegate.codecs.wire.PinDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
+import io.fencegate.codecs.wire.TrimDecoder;
+import io.fencegate.codecs.wire.UseOffsetsDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -37,6 +42,16 @@ public final class WireTemplates {
     public static final int PENDING_WRITE = PendingWriteDecoder.TEMPLATE_ID;
 
     public static final int PIN = PinDecoder.TEMPLATE_ID;
+
+    public static final int USE_OFFSETS = UseOffsetsDecoder.TEMPLATE_ID;
+
+    public static final int APPEND = AppendDecoder.TEMPLATE_ID;
+
+    public static final int TRIM = TrimDecoder.TEMPLATE_ID;
+
+    public static final int FETCH = FetchDecoder.TEMPLATE_ID;
+
+    public static final int LIST_RESOURCES = ListResourcesDecoder.TEMPLATE_ID;
 
     private WireTemplates() {}
 

@@ -153,6 +153,7 @@ class WireGoldenTest {
     private static Map<String, MessageWriter> messages() {
         final Map<String, MessageWriter> messages = new TreeMap<>();
         addRequests(messages);
+        OffsetMessages.addTo(messages);
         addOneWayRequests(messages);
         addOpenAnswers(messages);
         addWriteAndReadAnswers(messages);

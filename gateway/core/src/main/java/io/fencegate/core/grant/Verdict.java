@@ -36,13 +36,13 @@ public enum Verdict {
     PAYLOAD_MISMATCH(27),
     /** A sequence before this one is missing. */
     SEQUENCE_GAP(28),
-    /** The payload exceeds the gateway's limit. */
+    /** The payload or the batch exceeds the gateway's limit. */
     TOO_LARGE(29),
     /** The payload does not match its CRC, or the journal is damaged where a replay reads. */
     CORRUPT_PAYLOAD(30),
     /** The resource has no accepted write, or was deleted. */
     NO_RECORD(31),
-    /** Retention has removed a requested record. */
+    /** Retention or a trim has removed a requested record. */
     TRIMMED(32),
     /** The gateway requires a login. */
     LOGIN_REQUIRED(33),
@@ -53,7 +53,13 @@ public enum Verdict {
     /** The token comes from another issuer than the one that the gateway enforces. */
     WRONG_ISSUER(36),
     /** The resource belongs to another partition. */
-    WRONG_PARTITION(37);
+    WRONG_PARTITION(37),
+    /** The resource's next offset is not the expected one, or is below the offset of a trim or read. */
+    OFFSET_MISMATCH(38),
+    /** The resource was deleted since the reader's last record, or the journal has lost that record. */
+    HISTORY_CHANGED(39),
+    /** The request needs offsets, which a replicated gateway has only once all of its members are upgraded. */
+    UNSUPPORTED(40);
 
     private static final Verdict[] BY_CODE = new Verdict[64];
 

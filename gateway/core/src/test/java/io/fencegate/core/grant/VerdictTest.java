@@ -18,7 +18,7 @@ final class VerdictTest {
                         + "BAD_SEAL=20 STALE_TOKEN=21 NOT_OWNER=22 TABLE_FULL=23 STORAGE_FULL=24 UNKNOWN_RESOURCE=25 "
                         + "NOT_OPEN=26 PAYLOAD_MISMATCH=27 SEQUENCE_GAP=28 TOO_LARGE=29 CORRUPT_PAYLOAD=30 "
                         + "NO_RECORD=31 TRIMMED=32 LOGIN_REQUIRED=33 WRONG_CREDENTIALS=34 NOT_ALLOWED=35 "
-                        + "WRONG_ISSUER=36 WRONG_PARTITION=37",
+                        + "WRONG_ISSUER=36 WRONG_PARTITION=37 OFFSET_MISMATCH=38 HISTORY_CHANGED=39 UNSUPPORTED=40",
                 Arrays.stream(Verdict.values()).map(v -> v + "=" + v.code()).collect(Collectors.joining(" ")));
     }
 
