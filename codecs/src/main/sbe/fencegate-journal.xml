@@ -2,7 +2,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.fencegate.codecs.journal"
                    id="5102"
-                   version="3"
+                   version="4"
                    semanticVersion="0.1"
                    description="The records of the journal, and the entries of the fence log and of checkpoints"
                    byteOrder="littleEndian">
@@ -16,6 +16,8 @@
         position, previous CRC and synced position can be read without knowing the message.
       - The fixed part of an accepted write up to its sequence is 64 bytes: header 16, head 32, token 8, sequence 8.
       - A new field goes to the end of its block with sinceVersion; nothing is ever reused or reordered.
+      - A record whose layout is that of version 3 is written with version 3, so that a member of that release can
+        apply it. The exception is GenerationStarted, whose version 4 makes the journal's offsets final.
       - Template ids: 1-19 the journal's segments, 20-39 the fence log.
     -->
     <types>
@@ -105,6 +107,31 @@
         <field name="token" id="2" type="int64" description="The removed fence; names without a fence need a higher token from this record on"/>
     </sbe:message>
 
+    <sbe:message name="RecordAppended" id="7" sinceVersion="4" description="A fenced write that is part of an atomic batch, or has flags">
+        <field name="head" id="1" type="recordHead" description="Position, synced position, timestamp, previous CRC and handle"/>
+        <field name="token" id="2" type="int64" description="Token of the write: the fence"/>
+        <field name="sequence" id="3" type="int64" description="The write's number under this token, from 1"/>
+        <field name="payloadCrc" id="4" type="uint32" description="CRC32C of the payload as the client computed it"/>
+        <field name="batchIndex" id="5" type="uint16" description="The record's number in its batch, from 0"/>
+        <field name="batchCount" id="6" type="uint16" description="Records in the batch, 1 to 1,000; their positions are consecutive"/>
+        <field name="flags" id="7" type="uint8" description="1: chunk of a snapshot; 2: its first chunk; 4: its last chunk"/>
+        <data name="payload" id="8" type="payloadEncoding" description="The bytes that were sent"/>
+    </sbe:message>
+
+    <sbe:message name="ResourceTrimmed" id="8" sinceVersion="4" description="The holder gave up a resource's records below an offset; retention keeps the others">
+        <field name="head" id="1" type="recordHead" description="Position, synced position, timestamp, previous CRC and handle"/>
+        <field name="token" id="2" type="int64" description="Token of the trim: the fence"/>
+        <field name="offsetBefore" id="3" type="int64" description="The lowest offset that may still be read; at most the next offset"/>
+    </sbe:message>
+
+    <sbe:message name="OffsetsAssigned" id="9" sinceVersion="4" description="A leader's offsets for a resource of an upgraded journal; with the handle -1, all offsets are final">
+        <field name="head" id="1" type="recordHead" description="Position, synced position, timestamp, previous CRC and handle"/>
+        <field name="token" id="2" type="int64" description="The resource's fence"/>
+        <field name="offsetTrimmed" id="3" type="int64" description="The lowest offset that may be read"/>
+        <field name="offsetNext" id="4" type="int64" description="The offset of the next accepted write"/>
+        <field name="incarnation" id="5" type="int64" description="Identifies this count of offsets; 0 if there is no record"/>
+    </sbe:message>
+
     <!-- the fence log -->
 
     <sbe:message name="FenceLogHeader" id="20" description="Starts the fence log, and identifies its journal">
@@ -141,6 +168,7 @@
         <field name="resources" id="10" type="int32" description="Number of ResourceEntry messages that follow"/>
         <field name="format" id="11" type="int32" description="Version of the directory's format"/>
         <field name="magic" id="12" type="magicText" description="FENCECPT"/>
+        <field name="numbered" id="13" type="flag" sinceVersion="4" description="1 if the offsets are final; 0 while the members of an upgraded cluster may differ in them"/>
     </sbe:message>
 
     <sbe:message name="ResourceEntry" id="25" description="One resource's state in a checkpoint">
@@ -158,6 +186,10 @@
         <field name="journaled" id="12" type="flag" description="1 if the journal holds this fence at or below the checkpoint's position; 0 if only the fence log does"/>
         <field name="reclaimJournaled" id="14" type="flag" sinceVersion="3" description="1 if the journal holds the handle's last reclaim, or there was none"/>
         <field name="reclaimedToken" id="15" type="int64" sinceVersion="3" description="The last fence that was reclaimed from this handle, or 0"/>
+        <field name="kept" id="16" type="flag" sinceVersion="4" description="1 if retention must keep the records from offsetTrimmed on"/>
+        <field name="offsetTrimmed" id="17" type="int64" sinceVersion="4" description="The lowest offset that may be read"/>
+        <field name="offsetNext" id="18" type="int64" sinceVersion="4" description="The offset of the next accepted write"/>
+        <field name="incarnation" id="19" type="int64" sinceVersion="4" description="Position of the record with which the offsets began; 0 if there is no record"/>
         <data name="resource" id="13" type="nameEncoding" description="Name of the resource; empty if the handle is vacant"/>
     </sbe:message>
 

@@ -6,6 +6,7 @@ import io.fencegate.codecs.journal.FenceRaisedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.NameEncodingDecoder;
 import io.fencegate.codecs.journal.PayloadEncodingDecoder;
+import io.fencegate.codecs.journal.RecordAppendedEncoder;
 import io.fencegate.codecs.journal.RecordHeadDecoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
 import io.fencegate.codecs.journal.ResourceEntryEncoder;
@@ -19,6 +20,12 @@ public final class JournalLimits {
     /** Version of the directory's format that this build writes, and the only one that it reads. */
     public static final int FORMAT_VERSION = 2;
 
+    /**
+     * The schema version in the header of a record that has not changed since that version. A member of the release
+     * that knows no later version can then apply it.
+     */
+    public static final int UNCHANGED_RECORD_VERSION = 3;
+
     /** Length of the header that precedes every message's block, in bytes. */
     public static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -29,11 +36,15 @@ public final class JournalLimits {
     public static final int ACCEPTED_FIXED_LENGTH =
             HEADER_LENGTH + WriteAcceptedEncoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
 
+    /** Length of an accepted write that is part of a batch or has flags, without its payload, in bytes. */
+    public static final int APPENDED_FIXED_LENGTH =
+            HEADER_LENGTH + RecordAppendedEncoder.BLOCK_LENGTH + PayloadEncodingDecoder.varDataEncodingOffset();
+
     /** Shortest record, in bytes. */
     public static final int RECORD_LENGTH_MIN = HEADER_LENGTH + RecordHeadDecoder.ENCODED_LENGTH;
 
     /** Longest record, in bytes: an accepted write with the longest payload. */
-    public static final int RECORD_LENGTH_MAX = ACCEPTED_FIXED_LENGTH + WireLimits.PAYLOAD_LENGTH_MAX;
+    public static final int RECORD_LENGTH_MAX = APPENDED_FIXED_LENGTH + WireLimits.PAYLOAD_LENGTH_MAX;
 
     /** Longest label in a record, in bytes. */
     public static final int LABEL_LENGTH_MAX = WireLimits.NAME_LENGTH_MAX;

@@ -1,10 +1,14 @@
 package io.fencegate.codecs;
 
+import io.fencegate.codecs.journal.CheckpointEncoder;
 import io.fencegate.codecs.journal.FenceRaisedEncoder;
 import io.fencegate.codecs.journal.FenceReclaimedEncoder;
+import io.fencegate.codecs.journal.OffsetsAssignedEncoder;
 import io.fencegate.codecs.journal.ReclaimEntryEncoder;
+import io.fencegate.codecs.journal.RecordAppendedEncoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
 import io.fencegate.codecs.journal.ResourceEntryEncoder;
+import io.fencegate.codecs.journal.ResourceTrimmedEncoder;
 import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.snapshot.SnapshotBeginEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
@@ -32,7 +36,7 @@ public final class SchemaHistory {
 
     /**
      * The journal's records. Version 2 appended a label and a principal to fences and refusals, without changing their
-     * blocks. Version 3 added the messages for reclaimed fences.
+     * blocks. Version 3 added the messages for reclaimed fences, and version 4 batches, trims and offsets.
      */
     public static final SchemaHistory JOURNAL = new SchemaHistory(
             0,
@@ -42,7 +46,12 @@ public final class SchemaHistory {
             new Change(RequestRefusedEncoder.TEMPLATE_ID, 3, 69),
             new Change(FenceReclaimedEncoder.TEMPLATE_ID, 3, ABSENT),
             new Change(ReclaimEntryEncoder.TEMPLATE_ID, 3, ABSENT),
-            new Change(ResourceEntryEncoder.TEMPLATE_ID, 3, 77));
+            new Change(ResourceEntryEncoder.TEMPLATE_ID, 3, 77),
+            new Change(RecordAppendedEncoder.TEMPLATE_ID, 4, ABSENT),
+            new Change(ResourceTrimmedEncoder.TEMPLATE_ID, 4, ABSENT),
+            new Change(OffsetsAssignedEncoder.TEMPLATE_ID, 4, ABSENT),
+            new Change(CheckpointEncoder.TEMPLATE_ID, 4, 84),
+            new Change(ResourceEntryEncoder.TEMPLATE_ID, 4, 86));
 
     /**
      * A message that was added or extended.

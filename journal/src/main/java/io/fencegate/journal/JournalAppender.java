@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Internal: appends records for the gateway. Each record is stored in the segment's mapping, chained to the previous one
- * by its CRC and then committed, so readers never see a partial record.
+ * by its CRC and then committed, so readers never see a partial record. An atomic batch is committed as a whole.
  *
  * <p>Event loop thread only. No method allocates, makes a system call or blocks, even at a segment boundary. After a
  * failed append the queue's state is unknown: the appender rejects further appends and the process must stop.
@@ -38,6 +38,11 @@ public final class JournalAppender {
     private long locator;
     private long prefetchedPosition;
     private boolean isFailed;
+    private Segment batchSegment;
+    private int batchIndex;
+    private int batchCount;
+    private int batchFlags;
+    private int batchLengthLeft;
 
     JournalAppender(
             final Segments segments,
@@ -109,6 +114,94 @@ public final class JournalAppender {
     }
 
     /**
+     * Starts an atomic batch. Append exactly {@code count} records next, with {@link #appendInBatch} or
+     * {@link #appendReplicated}. No reader or sync sees any of them before the last one is appended.
+     *
+     * @param count of the records, 1 to 1,000
+     * @param payloadLength of all records together, at most 1 MiB
+     * @param flags that {@link #appendInBatch} gives to each record
+     * @throws IllegalArgumentException if a value is out of range
+     * @throws IllegalStateException if there is no room; check {@link #hasRoomForBatch} first
+     */
+    public void beginBatch(final int count, final int payloadLength, final int flags) {
+        RecordEncoder.checkLength("batch", payloadLength, WireLimits.BATCH_LENGTH_MAX);
+        encoder.batch(0, count, flags);
+        checkUsable();
+        batchSegment = segments.takeForBatch(Segment.batchLength(count, payloadLength), position);
+        batchIndex = 0;
+        batchCount = count;
+        batchFlags = flags;
+        batchLengthLeft = payloadLength;
+        // Rejects every other append until the batch is complete.
+        isFailed = true;
+    }
+
+    /**
+     * Appends the next record of the batch that {@link #beginBatch} started.
+     *
+     * @param handle of the resource
+     * @param token of the write
+     * @param sequence of the write
+     * @param payloadCrc CRC32C of the payload
+     * @param payload buffer that holds the payload
+     * @param offset of its first byte
+     * @param length in bytes, 0 to 65,536
+     * @return the record's position
+     */
+    public long appendInBatch(
+            final int handle,
+            final long token,
+            final long sequence,
+            final int payloadCrc,
+            final DirectBuffer payload,
+            final int offset,
+            final int length) {
+        checkNextInBatch(batchIndex, batchCount, length);
+        return appendToBatch(
+                nextEncoder()
+                        .batch(batchIndex, batchCount, batchFlags)
+                        .encodeAppended(handle, token, sequence, payloadCrc, payload, offset, length),
+                length);
+    }
+
+    private void checkNextInBatch(final int index, final int count, final int payloadLength) {
+        if (batchSegment == null || index != batchIndex || count != batchCount || payloadLength > batchLengthLeft) {
+            throw new IllegalStateException("record does not continue a batch: position=" + (position + 1)
+                    + " batchIndex=" + index + " batchCount=" + count + " length=" + payloadLength);
+        }
+    }
+
+    /** Appends the record that was encoded in {@code buffer}, and publishes the batch after its last one. */
+    private long appendToBatch(final int length, final int payloadLength) {
+        final Segment segment = batchSegment;
+        segment.putByPage(buffer, length);
+        putChecksum(segment, length);
+        locator = batchIndex == 0 ? segment.beginBatch(length) : segment.commit(length);
+        position++;
+        batchLengthLeft -= payloadLength;
+        if (++batchIndex == batchCount) {
+            segment.commitBatch();
+            batchSegment = null;
+            isFailed = false;
+            segments.appended(position);
+        }
+        return position;
+    }
+
+    /**
+     * Appends a trim. It may use the space reserved for fences, because it is how a holder frees a full disk. Check
+     * {@link #hasRoomForFence} first.
+     *
+     * @param handle of the resource
+     * @param token of its fence
+     * @param offsetBefore the lowest offset that stays readable, at most the resource's next offset
+     * @return the record's position
+     */
+    public long appendTrimmed(final int handle, final long token, final long offsetBefore) {
+        return append(nextEncoder().encodeTrimmed(handle, token, offsetBefore), true);
+    }
+
+    /**
      * Appends a raised fence without a label or principal. The caller must also append it to the fence log.
      *
      * @param handle of the resource
@@ -165,7 +258,8 @@ public final class JournalAppender {
     }
 
     /**
-     * Appends a record that the leader of a replicated gateway has encoded.
+     * Appends a record that the leader of a replicated gateway has encoded. A batch of two or more records needs
+     * {@link #beginBatch} first.
      *
      * @param record whose position is the next one
      * @return the record's position
@@ -178,7 +272,12 @@ public final class JournalAppender {
         final int length = record.encoded().capacity();
         buffer.putBytes(0, record.encoded(), 0, length);
         head.syncedPosition(segments.syncedPosition()).previousCrc(Integer.toUnsignedLong(crc));
-        return append(length, false);
+        if (batchSegment == null && record.batchCount() <= 1) {
+            return append(length, false);
+        }
+        final int payloadLength = record.bytes().capacity();
+        checkNextInBatch(record.batchIndex(), record.batchCount(), payloadLength);
+        return appendToBatch(length, payloadLength);
     }
 
     /** Returns the encoder, set up for the next position. */
@@ -193,20 +292,28 @@ public final class JournalAppender {
         return commit(segment, length);
     }
 
-    private Segment claim(final int length, final boolean isFence) {
+    private void checkUsable() {
         if (isFailed) {
             throw new IllegalStateException("journal is unusable after a failed append; restart the gateway");
         }
+    }
+
+    private Segment claim(final int length, final boolean isFence) {
+        checkUsable();
         final Segment segment = segments.take(length, isFence, position);
         isFailed = true;
         return segment;
     }
 
-    private long commit(final Segment segment, final int length) {
+    private void putChecksum(final Segment segment, final int length) {
         final UnsafeBuffer mapped = segment.mapped();
         final int offset = segment.recordOffset();
         crc = RecordAdapter.checksum(mapped, offset, length, segment.salt());
         mapped.putInt(offset + MessageHeaderEncoder.crcEncodingOffset(), crc, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private long commit(final Segment segment, final int length) {
+        putChecksum(segment, length);
         locator = segment.commit(length);
         isFailed = false;
         position++;
@@ -237,7 +344,18 @@ public final class JournalAppender {
      */
     public boolean hasRoom(final int length) {
         return segments.hasRoom(
-                Math.max(JournalLimits.ACCEPTED_FIXED_LENGTH + length, JournalLimits.REFUSAL_LENGTH_MAX));
+                Math.max(JournalLimits.APPENDED_FIXED_LENGTH + length, JournalLimits.REFUSAL_LENGTH_MAX));
+    }
+
+    /**
+     * Checks whether an atomic batch fits. Unless the disk is full, it soon will, whatever the segment length.
+     *
+     * @param count of the records, 1 to 1,000
+     * @param payloadLength of all records together, at most 1 MiB
+     * @return false if no allocated segment has room for all of it
+     */
+    public boolean hasRoomForBatch(final int count, final int payloadLength) {
+        return segments.hasRoomForBatch(Segment.batchLength(count, payloadLength));
     }
 
     /** {@return whether both the journal and the fence log have room for a raised fence} */
@@ -247,7 +365,8 @@ public final class JournalAppender {
 
     /**
      * Returns how many records of any kind and length are sure to fit. The event loop polls at most this many requests,
-     * so that it refuses none while more space is still being allocated.
+     * so that it refuses none while more space is still being allocated. Ask again after a batch, which may use the room
+     * of many records.
      *
      * @return the count; {@link Integer#MAX_VALUE} if the disk is full, so that requests are polled and refused
      */

@@ -66,6 +66,9 @@ record JournalStart(long journalId, RecoveryPlan plan, List<SegmentTail> tails, 
 
     private static void deliverResources(final FenceLedger table, final RecoveryHandler handler) {
         handler.onRecovered(table.size(), table.nameBytes());
+        if (table.isNumbered()) {
+            handler.onNumbered();
+        }
         final FenceState resource = new FenceState();
         for (int handle = 0; handle < table.size(); handle++) {
             handler.onResource(table.read(handle, resource));

@@ -153,6 +153,7 @@ public final class JournalVerifier implements AutoCloseable {
         switch (record.kind()) {
             case FENCE_RAISED -> fencesRaised++;
             case FENCE_RECLAIMED -> LOGGER.trace("fence reclaimed: position={}", record.position());
+            case RESOURCE_TRIMMED, OFFSETS_ASSIGNED -> LOGGER.trace("offsets change: position={}", record.position());
             case WRITE_ACCEPTED -> onAccepted(record);
             case REQUEST_REFUSED -> {
                 refusalsByVerdict.merge(record.verdictCode(), 1L, Long::sum);

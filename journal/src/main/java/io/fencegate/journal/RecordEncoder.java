@@ -6,8 +6,11 @@ import io.fencegate.codecs.journal.FenceRaisedEncoder;
 import io.fencegate.codecs.journal.FenceReclaimedEncoder;
 import io.fencegate.codecs.journal.GenerationStartedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
+import io.fencegate.codecs.journal.OffsetsAssignedEncoder;
+import io.fencegate.codecs.journal.RecordAppendedEncoder;
 import io.fencegate.codecs.journal.RecordHeadEncoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
+import io.fencegate.codecs.journal.ResourceTrimmedEncoder;
 import io.fencegate.journal.queue.AcceptedRecord;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -26,6 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class RecordEncoder {
     static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
+    private static final int FLAGS_MAX = 0xFF;
+
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RecordHeadEncoder head = new RecordHeadEncoder();
     private final GenerationStartedEncoder started = new GenerationStartedEncoder();
@@ -33,12 +38,18 @@ public final class RecordEncoder {
     private final FenceReclaimedEncoder reclaimed = new FenceReclaimedEncoder();
 
     private final RequestRefusedEncoder refused = new RequestRefusedEncoder();
+    private final RecordAppendedEncoder appended = new RecordAppendedEncoder();
+    private final ResourceTrimmedEncoder trimmed = new ResourceTrimmedEncoder();
+    private final OffsetsAssignedEncoder assigned = new OffsetsAssignedEncoder();
     private MutableDirectBuffer buffer;
     private int offset;
     private long position;
     private long syncedPosition;
     private long timestampNs;
     private int previousCrc;
+    private int batchIndex;
+    private int batchCount = 1;
+    private int flags;
 
     /** Creates an encoder without a destination, whose head fields are all 0. */
     public RecordEncoder() {}
@@ -134,6 +145,99 @@ public final class RecordEncoder {
     }
 
     /**
+     * Sets the batch and the flags for {@link #encodeAppended}.
+     *
+     * @param index of the record in its batch, from 0
+     * @param count of the batch's records, 1 to 1,000
+     * @param flags of the record, 0 to 255
+     * @return this encoder
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public RecordEncoder batch(final int index, final int count, final int flags) {
+        if (index < 0 || index >= count || count > WireLimits.BATCH_COUNT_MAX || (flags & ~FLAGS_MAX) != 0) {
+            throw new IllegalArgumentException("invalid batch: index=" + index + " count=" + count + " flags=" + flags);
+        }
+        batchIndex = index;
+        batchCount = count;
+        this.flags = flags;
+        return this;
+    }
+
+    /**
+     * Encodes an accepted write with the values given to {@link #batch}. A batch of one record without flags is encoded
+     * as by {@link #encodeAccepted}.
+     *
+     * @param handle of the resource
+     * @param token of the write
+     * @param sequence of the write
+     * @param payloadCrc CRC32C of the payload
+     * @param payload buffer that holds the payload
+     * @param payloadOffset of its first byte
+     * @param payloadLength in bytes, 0 to 65,536
+     * @return the record's length in bytes, at most {@link JournalLimits#APPENDED_FIXED_LENGTH} more than the payload
+     * @throws IllegalArgumentException if the payload is too long
+     */
+    public int encodeAppended(
+            final int handle,
+            final long token,
+            final long sequence,
+            final int payloadCrc,
+            final DirectBuffer payload,
+            final int payloadOffset,
+            final int payloadLength) {
+        if (batchCount == 1 && flags == 0) {
+            return encodeAccepted(handle, token, sequence, payloadCrc, payload, payloadOffset, payloadLength);
+        }
+        checkLength("payload", payloadLength, WireLimits.PAYLOAD_LENGTH_MAX);
+        appended.wrapAndApplyHeader(buffer, offset, header)
+                .token(token)
+                .sequence(sequence)
+                .payloadCrc(Integer.toUnsignedLong(payloadCrc))
+                .batchIndex(batchIndex)
+                .batchCount(batchCount)
+                .flags((short) flags)
+                .putPayload(payload, payloadOffset, payloadLength);
+        return finish(handle, appended.limit());
+    }
+
+    /**
+     * Encodes a trim.
+     *
+     * @param handle of the resource
+     * @param token of its fence
+     * @param offsetBefore the lowest offset that stays readable
+     * @return the record's length in bytes
+     */
+    public int encodeTrimmed(final int handle, final long token, final long offsetBefore) {
+        trimmed.wrapAndApplyHeader(buffer, offset, header).token(token).offsetBefore(offsetBefore);
+        return finish(handle, trimmed.limit());
+    }
+
+    /**
+     * Encodes the offsets that a leader assigns to a resource, or the end of the assignments.
+     *
+     * @param handle of the resource; -1 for the end, whose other values are 0
+     * @param token of its fence
+     * @param offsetTrimmed the lowest offset that may be read
+     * @param offsetNext the offset of the next write
+     * @param incarnation of the resource; positive if it has a record
+     * @return the record's length in bytes
+     */
+    public int encodeOffsetsAssigned(
+            final int handle,
+            final long token,
+            final long offsetTrimmed,
+            final long offsetNext,
+            final long incarnation) {
+        assigned.wrapAndApplyHeader(buffer, offset, header)
+                .token(token)
+                .offsetTrimmed(offsetTrimmed)
+                .offsetNext(offsetNext)
+                .incarnation(incarnation);
+        return finish(handle, assigned.limit());
+    }
+
+    /**
      * Encodes a raised fence.
      *
      * @param fence the fence, which is not retained
@@ -149,7 +253,7 @@ public final class RecordEncoder {
                 .putResource(fence.name(), 0, fence.name().capacity())
                 .putLabel(fence.label(), 0, fence.label().capacity())
                 .putPrincipal(fence.principal(), 0, fence.principal().capacity());
-        return finish(fence.handle(), raised.limit());
+        return finishUnchanged(fence.handle(), raised.limit());
     }
 
     /**
@@ -161,7 +265,7 @@ public final class RecordEncoder {
      */
     public int encodeFenceReclaimed(final int handle, final long token) {
         reclaimed.wrapAndApplyHeader(buffer, offset, header).token(token);
-        return finish(handle, reclaimed.limit());
+        return finishUnchanged(handle, reclaimed.limit());
     }
 
     /**
@@ -185,7 +289,12 @@ public final class RecordEncoder {
                 .putResource(refusal.name(), 0, refusal.name().capacity())
                 .putLabel(refusal.label(), 0, refusal.label().capacity())
                 .putPrincipal(refusal.principal(), 0, refusal.principal().capacity());
-        return finish(refusal.handle(), refused.limit());
+        return finishUnchanged(refusal.handle(), refused.limit());
+    }
+
+    private int finishUnchanged(final int handle, final int limit) {
+        header.version(JournalLimits.UNCHANGED_RECORD_VERSION);
+        return finish(handle, limit);
     }
 
     private int finish(final int handle, final int limit) {

@@ -40,6 +40,8 @@ final class CheckpointFile implements AutoCloseable {
     private final ResourceEntryDecoder entry = new ResourceEntryDecoder();
     private long journalId;
     private Checkpoint checkpoint;
+    private boolean hasOffsets;
+    private boolean isNumbered;
     private long offset;
 
     private CheckpointFile(final FileWindow window) {
@@ -89,6 +91,8 @@ final class CheckpointFile implements AutoCloseable {
                 .wrap(window.buffer(), index + JournalLimits.HEADER_LENGTH, header.blockLength(), header.version());
         FenceLogDescriptor.checkFormat(window.file(), decoder.format(), header.version());
         journalId = decoder.journalId();
+        hasOffsets = header.version() >= CheckpointDecoder.numberedSinceVersion();
+        isNumbered = hasOffsets && decoder.numbered() != 0;
         checkpoint = new Checkpoint(
                 decoder.generationLast(),
                 decoder.generation(),
@@ -114,6 +118,15 @@ final class CheckpointFile implements AutoCloseable {
         return checkpoint;
     }
 
+    /** Returns false if the file is from a release without offsets, so that {@link #next} only estimates them. */
+    boolean hasOffsets() {
+        return hasOffsets;
+    }
+
+    boolean isNumbered() {
+        return isNumbered;
+    }
+
     /** Reads the next resource. Returns false at the end, or at a damaged entry. */
     boolean next(final FenceState resource) {
         final int index = window.find(offset);
@@ -137,6 +150,11 @@ final class CheckpointFile implements AutoCloseable {
         if (knowsReclaims) {
             resource.reclaimed(entry.reclaimedToken(), entry.reclaimJournaled() != 0);
         }
+        if (hasOffsets) {
+            resource.offsets(entry.offsetTrimmed(), entry.offsetNext(), entry.incarnation(), entry.kept() != 0);
+        } else {
+            resource.estimateOffsets();
+        }
         offset = align(offset + header.length());
         return true;
     }
@@ -159,7 +177,7 @@ final class CheckpointFile implements AutoCloseable {
             final EntryEncoder encoder = new EntryEncoder();
             final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH_LENGTH);
             final FenceState resource = new FenceState();
-            batch.put(encoder.checkpoint(journalId, checkpoint));
+            batch.put(encoder.checkpoint(journalId, checkpoint, table.isNumbered()));
             for (int handle = 0; handle < table.size(); handle++) {
                 final ByteBuffer encoded = encoder.resource(table.read(handle, resource));
                 if (encoded.remaining() > batch.remaining()) {

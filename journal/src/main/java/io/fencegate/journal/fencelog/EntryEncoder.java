@@ -89,7 +89,7 @@ final class EntryEncoder {
         return finish(synced.limit());
     }
 
-    ByteBuffer checkpoint(final long journalId, final Checkpoint checkpoint) {
+    ByteBuffer checkpoint(final long journalId, final Checkpoint checkpoint, final boolean isNumbered) {
         clear();
         checkpointHeader
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -104,6 +104,7 @@ final class EntryEncoder {
                 .crc(checkpoint.crc() & UNSIGNED)
                 .resources(checkpoint.resources())
                 .format(JournalLimits.FORMAT_VERSION)
+                .numbered((short) (isNumbered ? 1 : 0))
                 .putMagic(CHECKPOINT_MAGIC, 0);
         return finish(checkpointHeader.limit());
     }
@@ -126,6 +127,10 @@ final class EntryEncoder {
                 .journaled((short) (resource.isJournaled() ? 1 : 0))
                 .reclaimJournaled((short) (resource.isReclaimJournaled() ? 1 : 0))
                 .reclaimedToken(resource.reclaimedToken())
+                .kept((short) (resource.isKept() ? 1 : 0))
+                .offsetTrimmed(resource.offsetTrimmed())
+                .offsetNext(resource.offsetNext())
+                .incarnation(resource.incarnation())
                 .putResource(name, 0, name.capacity());
         return finish(entry.limit());
     }

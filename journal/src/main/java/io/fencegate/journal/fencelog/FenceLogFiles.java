@@ -118,6 +118,11 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     }
 
     @Override
+    public boolean isNumbered() {
+        return checkpoint.isNumbered();
+    }
+
+    @Override
     public boolean nextResource(final FenceState resource) {
         return checkpoint.next(resource);
     }

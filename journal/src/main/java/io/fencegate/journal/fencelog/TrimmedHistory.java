@@ -93,6 +93,11 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
     }
 
     @Override
+    public boolean isNumbered() {
+        return file != null && file.isNumbered();
+    }
+
+    @Override
     public boolean nextResource(final FenceState resource) {
         return file != null && file.next(resource);
     }

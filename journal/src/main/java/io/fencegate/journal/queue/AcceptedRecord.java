@@ -7,7 +7,7 @@ import io.fencegate.codecs.journal.WriteAcceptedEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Internal: the offsets of an accepted write's fields in the newest schema version. Nearly all records are accepted writes,
+ * Internal: the offsets of an accepted write's fields, if it has no batch or flags. Nearly all records are accepted writes,
  * and one bounds check with plain loads or stores takes a fraction of the flyweights' time. Like Chronicle's framing, this
  * needs a little-endian processor.
  */
@@ -40,14 +40,16 @@ public final class AcceptedRecord {
 
     public static final int PAYLOAD = JournalLimits.ACCEPTED_FIXED_LENGTH;
 
-    /** The value that every accepted write of this version has at {@link #TYPE}. */
+    /** The value that every such write of this release has at {@link #TYPE}. */
     public static final long TYPE_WORD = typeWord();
 
     private AcceptedRecord() {}
 
     private static long typeWord() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[PAYLOAD]);
-        new WriteAcceptedEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        new WriteAcceptedEncoder().wrapAndApplyHeader(buffer, 0, header);
+        header.version(JournalLimits.UNCHANGED_RECORD_VERSION);
         return buffer.getLong(TYPE);
     }
 }

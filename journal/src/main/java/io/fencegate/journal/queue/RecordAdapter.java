@@ -8,9 +8,12 @@ import io.fencegate.codecs.journal.FenceReclaimedDecoder;
 import io.fencegate.codecs.journal.GenerationStartedDecoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.NameEncodingDecoder;
+import io.fencegate.codecs.journal.OffsetsAssignedDecoder;
 import io.fencegate.codecs.journal.PayloadEncodingDecoder;
+import io.fencegate.codecs.journal.RecordAppendedDecoder;
 import io.fencegate.codecs.journal.RecordHeadDecoder;
 import io.fencegate.codecs.journal.RequestRefusedDecoder;
+import io.fencegate.codecs.journal.ResourceTrimmedDecoder;
 import io.fencegate.codecs.journal.WriteAcceptedDecoder;
 import io.fencegate.journal.recovery.RecordView;
 import java.nio.ByteOrder;
@@ -36,6 +39,9 @@ public final class RecordAdapter {
     private final FenceReclaimedDecoder reclaimed = new FenceReclaimedDecoder();
     private final WriteAcceptedDecoder accepted = new WriteAcceptedDecoder();
     private final RequestRefusedDecoder refused = new RequestRefusedDecoder();
+    private final RecordAppendedDecoder appended = new RecordAppendedDecoder();
+    private final ResourceTrimmedDecoder trimmed = new ResourceTrimmedDecoder();
+    private final OffsetsAssignedDecoder assigned = new OffsetsAssignedDecoder();
     private int salt;
 
     public RecordAdapter() {}
@@ -74,7 +80,7 @@ public final class RecordAdapter {
         return length > 0 ? length : decodeAny(buffer, offset, available, record);
     }
 
-    /** Returns 0 unless the record is a well-formed accepted write of the newest version. */
+    /** Returns 0 unless the record is a well-formed accepted write in the layout of {@link AcceptedRecord}. */
     private int tryDecodeAccepted(
             final UnsafeBuffer buffer, final int offset, final int available, final RecordView record) {
         if (available < AcceptedRecord.PAYLOAD
@@ -145,57 +151,106 @@ public final class RecordAdapter {
     private boolean decodeBlock(
             final UnsafeBuffer buffer, final int offset, final int length, final RecordView record) {
         final int block = offset + JournalLimits.HEADER_LENGTH;
-        final int blockLength = header.blockLength();
-        final int version = header.version();
         final int end = offset + length;
-        switch (header.templateId()) {
-            case GenerationStartedDecoder.TEMPLATE_ID:
-                if (blockLength != actingLength(GenerationStartedDecoder.BLOCK_LENGTH) || block + blockLength != end) {
-                    return false;
-                }
-                started.wrap(buffer, block, blockLength, version);
-                record.clear(RecordView.Kind.GENERATION_STARTED)
-                        .started(started.generation(), started.journalId())
-                        .grant(started.floor(), 0, 0);
-                return true;
-            case FenceRaisedDecoder.TEMPLATE_ID:
-                if (!holdsBlock(block, FenceRaisedDecoder.BLOCK_LENGTH, end)) {
-                    return false;
-                }
-                raised.wrap(buffer, block, blockLength, version);
-                record.clear(RecordView.Kind.FENCE_RAISED).grant(raised.token(), raised.clientId(), raised.seal());
-                return decodeNames(buffer, block + blockLength, end, FenceRaisedDecoder.labelSinceVersion(), record);
-            case FenceReclaimedDecoder.TEMPLATE_ID:
-                if (blockLength != actingLength(FenceReclaimedDecoder.BLOCK_LENGTH) || block + blockLength != end) {
-                    return false;
-                }
-                record.clear(RecordView.Kind.FENCE_RECLAIMED)
-                        .grant(
-                                reclaimed
-                                        .wrap(buffer, block, blockLength, version)
-                                        .token(),
-                                0,
-                                0);
-                return true;
+        return switch (header.templateId()) {
+            case GenerationStartedDecoder.TEMPLATE_ID -> decodeStarted(buffer, block, end, record);
+            case FenceRaisedDecoder.TEMPLATE_ID -> decodeRaised(buffer, block, end, record);
+            case FenceReclaimedDecoder.TEMPLATE_ID -> decodeReclaimed(buffer, block, end, record);
+            case WriteAcceptedDecoder.TEMPLATE_ID -> decodeAccepted(buffer, block, end, record);
+            case RecordAppendedDecoder.TEMPLATE_ID -> decodeAppended(buffer, block, end, record);
+            case RequestRefusedDecoder.TEMPLATE_ID -> decodeRefused(buffer, block, end, record);
+            case ResourceTrimmedDecoder.TEMPLATE_ID -> decodeTrimmed(buffer, block, end, record);
+            case OffsetsAssignedDecoder.TEMPLATE_ID -> decodeAssigned(buffer, block, end, record);
+            default -> false;
+        };
+    }
 
-            case WriteAcceptedDecoder.TEMPLATE_ID:
-                return decodeAccepted(buffer, block, end, record);
-            case RequestRefusedDecoder.TEMPLATE_ID:
-                if (!holdsBlock(block, RequestRefusedDecoder.BLOCK_LENGTH, end)) {
-                    return false;
-                }
-                refused.wrap(buffer, block, blockLength, version);
-                record.clear(RecordView.Kind.REQUEST_REFUSED)
-                        .grant(refused.token(), refused.clientId(), 0)
-                        .write(refused.sequence(), 0)
-                        .refusal(refused.verdict(), refused.fenceToken(), refused.omitted());
-                if (version >= RequestRefusedDecoder.payloadLengthSinceVersion()) {
-                    record.refusedPayload(refused.payloadLength(), (int) refused.payloadCrc());
-                }
-                return decodeNames(buffer, block + blockLength, end, RequestRefusedDecoder.labelSinceVersion(), record);
-            default:
-                return false;
+    private boolean decodeStarted(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        if (!endsWithBlock(block, GenerationStartedDecoder.BLOCK_LENGTH, end)) {
+            return false;
         }
+        started.wrap(buffer, block, header.blockLength(), header.version());
+        record.clear(RecordView.Kind.GENERATION_STARTED)
+                .started(started.generation(), started.journalId())
+                .numberedStart(header.version() > JournalLimits.UNCHANGED_RECORD_VERSION)
+                .grant(started.floor(), 0, 0);
+        return true;
+    }
+
+    private boolean decodeRaised(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        if (!holdsBlock(block, FenceRaisedDecoder.BLOCK_LENGTH, end)) {
+            return false;
+        }
+        raised.wrap(buffer, block, header.blockLength(), header.version());
+        record.clear(RecordView.Kind.FENCE_RAISED).grant(raised.token(), raised.clientId(), raised.seal());
+        return decodeNames(buffer, block + header.blockLength(), end, FenceRaisedDecoder.labelSinceVersion(), record);
+    }
+
+    private boolean decodeReclaimed(
+            final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        if (!endsWithBlock(block, FenceReclaimedDecoder.BLOCK_LENGTH, end)) {
+            return false;
+        }
+        reclaimed.wrap(buffer, block, header.blockLength(), header.version());
+        record.clear(RecordView.Kind.FENCE_RECLAIMED).grant(reclaimed.token(), 0, 0);
+        return true;
+    }
+
+    private boolean decodeRefused(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        if (!holdsBlock(block, RequestRefusedDecoder.BLOCK_LENGTH, end)) {
+            return false;
+        }
+        refused.wrap(buffer, block, header.blockLength(), header.version());
+        record.clear(RecordView.Kind.REQUEST_REFUSED)
+                .grant(refused.token(), refused.clientId(), 0)
+                .write(refused.sequence(), 0)
+                .refusal(refused.verdict(), refused.fenceToken(), refused.omitted());
+        if (header.version() >= RequestRefusedDecoder.payloadLengthSinceVersion()) {
+            record.refusedPayload(refused.payloadLength(), (int) refused.payloadCrc());
+        }
+        return decodeNames(
+                buffer, block + header.blockLength(), end, RequestRefusedDecoder.labelSinceVersion(), record);
+    }
+
+    private boolean decodeTrimmed(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        if (!endsWithBlock(block, ResourceTrimmedDecoder.BLOCK_LENGTH, end)) {
+            return false;
+        }
+        trimmed.wrap(buffer, block, header.blockLength(), header.version());
+        record.clear(RecordView.Kind.RESOURCE_TRIMMED)
+                .grant(trimmed.token(), 0, 0)
+                .offsets(trimmed.offsetBefore(), 0, 0);
+        return true;
+    }
+
+    private boolean decodeAssigned(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        if (!endsWithBlock(block, OffsetsAssignedDecoder.BLOCK_LENGTH, end)) {
+            return false;
+        }
+        assigned.wrap(buffer, block, header.blockLength(), header.version());
+        record.clear(RecordView.Kind.OFFSETS_ASSIGNED)
+                .grant(assigned.token(), 0, 0)
+                .offsets(assigned.offsetTrimmed(), assigned.offsetNext(), assigned.incarnation());
+        return true;
+    }
+
+    private boolean decodeAppended(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
+        final int data = block + header.blockLength() + PayloadEncodingDecoder.varDataEncodingOffset();
+        if (header.blockLength() != actingLength(RecordAppendedDecoder.BLOCK_LENGTH) || data > end) {
+            return false;
+        }
+        appended.wrap(buffer, block, header.blockLength(), header.version());
+        if (appended.payloadLength() != end - data
+                || appended.batchIndex() >= appended.batchCount()
+                || appended.batchCount() > WireLimits.BATCH_COUNT_MAX) {
+            return false;
+        }
+        record.clear(RecordView.Kind.WRITE_ACCEPTED)
+                .grant(appended.token(), 0, 0)
+                .write(appended.sequence(), (int) appended.payloadCrc())
+                .batch(appended.batchIndex(), appended.batchCount(), appended.flags())
+                .bytes(buffer, data, end - data);
+        return true;
     }
 
     private boolean decodeAccepted(final UnsafeBuffer buffer, final int block, final int end, final RecordView record) {
@@ -212,6 +267,10 @@ public final class RecordAdapter {
                 .write(accepted.sequence(), (int) accepted.payloadCrc())
                 .bytes(buffer, data, end - data);
         return true;
+    }
+
+    private boolean endsWithBlock(final int block, final int newestLength, final int end) {
+        return header.blockLength() == actingLength(newestLength) && block + header.blockLength() == end;
     }
 
     private boolean holdsBlock(final int block, final int newestLength, final int end) {

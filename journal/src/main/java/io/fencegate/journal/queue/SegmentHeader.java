@@ -26,7 +26,7 @@ public final class SegmentHeader {
                 .generation(id.generation())
                 .segment(id.number())
                 .salt(salt & 0xFFFF_FFFFL);
-        header.length(JournalLimits.SEGMENT_HEADER_LENGTH);
+        header.length(JournalLimits.SEGMENT_HEADER_LENGTH).version(JournalLimits.UNCHANGED_RECORD_VERSION);
         header.crc(RecordAdapter.checksum(buffer, 0, JournalLimits.SEGMENT_HEADER_LENGTH, 0) & 0xFFFF_FFFFL);
     }
 

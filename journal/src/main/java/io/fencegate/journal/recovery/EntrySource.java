@@ -14,6 +14,11 @@ public interface EntrySource {
     /** Returns the checkpoint that the resources belong to. */
     Checkpoint checkpoint();
 
+    /** Returns the {@link FenceLedger#isNumbered()} of the table from which the checkpoint was written. */
+    default boolean isNumbered() {
+        return false;
+    }
+
     /** Reads the checkpoint's next resource. Returns false at the end, or at a damaged one. */
     boolean nextResource(FenceState resource);
 

@@ -1,6 +1,8 @@
 package io.fencegate.journal.recovery;
 
 import static io.fencegate.journal.recovery.ResourceMemory.CLIENT_ID;
+import static io.fencegate.journal.recovery.ResourceMemory.INCARNATION;
+import static io.fencegate.journal.recovery.ResourceMemory.KEPT;
 import static io.fencegate.journal.recovery.ResourceMemory.LAST_GENERATION;
 import static io.fencegate.journal.recovery.ResourceMemory.LAST_LOCATOR;
 import static io.fencegate.journal.recovery.ResourceMemory.LAST_PAYLOAD_CRC;
@@ -10,6 +12,8 @@ import static io.fencegate.journal.recovery.ResourceMemory.LAST_TOKEN;
 import static io.fencegate.journal.recovery.ResourceMemory.LOGGED_CLIENT_ID;
 import static io.fencegate.journal.recovery.ResourceMemory.LOGGED_SEAL;
 import static io.fencegate.journal.recovery.ResourceMemory.LOGGED_TOKEN;
+import static io.fencegate.journal.recovery.ResourceMemory.OFFSET_NEXT;
+import static io.fencegate.journal.recovery.ResourceMemory.OFFSET_TRIMMED;
 import static io.fencegate.journal.recovery.ResourceMemory.RECLAIMED_TOKEN;
 import static io.fencegate.journal.recovery.ResourceMemory.RUNNING_CRC;
 import static io.fencegate.journal.recovery.ResourceMemory.SEAL;
@@ -24,6 +28,8 @@ import org.agrona.UnsafeApi;
  * are 1, 2, 3 … (S4). Both sources record the same opens in the same order, so one can only be ahead of the other, and
  * a resource's fence is the higher of the two.
  *
+ * <p>Offsets are not stored in the records. This table derives them, by counting each resource's accepted writes.
+ *
  * <p>A reclaim ends a handle's name. The source that is read second may still mention that name, and such entries are
  * skipped. They are recognised by a token at or below the reclaimed one, since a handle's tokens rise across names.
  *
@@ -35,6 +41,7 @@ public final class FenceLedger implements AutoCloseable {
     private int journaled;
     private int logged;
     private long floor;
+    private boolean isNumbered;
 
     /**
      * Creates an empty table.
@@ -68,6 +75,8 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putLong(slot + LAST_GENERATION, resource.lastGeneration());
         UnsafeApi.putInt(slot + LAST_PAYLOAD_CRC, resource.lastPayloadCrc());
         UnsafeApi.putInt(slot + RUNNING_CRC, resource.runningCrc());
+        putOffsets(slot, resource.offsetTrimmed(), resource.offsetNext(), resource.incarnation());
+        UnsafeApi.putLong(slot + KEPT, resource.isKept() ? 1 : 0);
         journaled = memory.size();
         logged = memory.size();
         return null;
@@ -78,6 +87,17 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putLong(tokenAt, resource.token());
         UnsafeApi.putLong(clientIdAt, resource.clientId());
         UnsafeApi.putLong(sealAt, resource.seal());
+    }
+
+    private static void putOffsets(final long slot, final long trimmed, final long next, final long incarnation) {
+        UnsafeApi.putLong(slot + OFFSET_TRIMMED, trimmed);
+        UnsafeApi.putLong(slot + OFFSET_NEXT, next);
+        UnsafeApi.putLong(slot + INCARNATION, incarnation);
+    }
+
+    /** Restores a checkpoint's {@link #isNumbered()}. */
+    void numbered(final boolean areOffsetsFinal) {
+        isNumbered = areOffsetsFinal;
     }
 
     /** Sets the number of handles that were assigned before the next fence log entry. */
@@ -195,7 +215,12 @@ public final class FenceLedger implements AutoCloseable {
             case FENCE_RAISED -> applyRaised(record);
             case FENCE_RECLAIMED -> reclaim(record.handle(), record.token(), true);
             case REQUEST_REFUSED -> record.handle() == RecordView.NO_HANDLE ? null : unknown(record.handle());
-            case GENERATION_STARTED -> applyFloor(record.token());
+            case RESOURCE_TRIMMED -> applyTrimmed(record);
+            case OFFSETS_ASSIGNED -> applyAssigned(record);
+            case GENERATION_STARTED -> {
+                isNumbered |= record.isNumbering();
+                yield applyFloor(record.token());
+            }
             case DEFECT -> record.defect();
         };
     }
@@ -295,7 +320,81 @@ public final class FenceLedger implements AutoCloseable {
         UnsafeApi.putInt(slot + LAST_PAYLOAD_CRC, record.payloadCrc());
         UnsafeApi.putInt(
                 slot + RUNNING_CRC, RunningCrc.fold(UnsafeApi.getInt(slot + RUNNING_CRC), record.payloadCrc()));
+        count(slot, record);
         return null;
+    }
+
+    private static void count(final long slot, final RecordView record) {
+        if (record.isDeletion()) {
+            putOffsets(slot, 0, 0, 0);
+            return;
+        }
+        final long offset = UnsafeApi.getLong(slot + OFFSET_NEXT);
+        UnsafeApi.putLong(slot + OFFSET_NEXT, offset + 1);
+        if (offset == 0) {
+            UnsafeApi.putLong(slot + INCARNATION, record.position());
+        }
+    }
+
+    private String applyTrimmed(final RecordView record) {
+        if (precedesReclaim(record)) {
+            return null;
+        }
+        final String violation = checkFence(record, "a trim");
+        if (violation != null) {
+            return violation;
+        }
+        final long slot = memory.slot(record.handle());
+        final long next = UnsafeApi.getLong(slot + OFFSET_NEXT);
+        if (record.offsetTrimmed() < 0 || record.offsetTrimmed() > next) {
+            return "S7 is violated, a trim is outside the resource's offsets: handle=" + record.handle()
+                    + " offsetBefore=" + record.offsetTrimmed() + " offsetNext=" + next;
+        }
+        UnsafeApi.putLong(
+                slot + OFFSET_TRIMMED, Math.max(UnsafeApi.getLong(slot + OFFSET_TRIMMED), record.offsetTrimmed()));
+        UnsafeApi.putLong(slot + KEPT, 1);
+        return null;
+    }
+
+    private String applyAssigned(final RecordView record) {
+        if (record.isNumbering()) {
+            isNumbered = true;
+            return null;
+        }
+        if (isNumbered) {
+            return "S7 is violated, final offsets are assigned again: handle=" + record.handle();
+        }
+        if (precedesReclaim(record)) {
+            return null;
+        }
+        final String violation = checkFence(record, "an assignment");
+        if (violation != null) {
+            return violation;
+        }
+        final long slot = memory.slot(record.handle());
+        final boolean hasRecord = UnsafeApi.getLong(slot + OFFSET_NEXT) > 0;
+        if (record.offsetTrimmed() < 0
+                || record.offsetTrimmed() > record.offsetNext()
+                || record.offsetNext() > 0 != hasRecord
+                || record.incarnation() > 0 != hasRecord) {
+            return "S7 is violated, the assigned offsets are impossible: handle=" + record.handle() + " offsetTrimmed="
+                    + record.offsetTrimmed() + " offsetNext=" + record.offsetNext() + " incarnation="
+                    + record.incarnation() + " hasRecord=" + hasRecord;
+        }
+        putOffsets(slot, record.offsetTrimmed(), record.offsetNext(), record.incarnation());
+        return null;
+    }
+
+    private String checkFence(final RecordView record, final String subject) {
+        final int handle = record.handle();
+        if (handle < 0 || handle >= journaled) {
+            return unknown(handle, journaled);
+        }
+        final long fence = UnsafeApi.getLong(memory.slot(handle) + TOKEN);
+        return record.token() == fence && fence > 0
+                ? null
+                : "S3 is violated, " + subject + "'s token differs from the fence: handle=" + handle + " token="
+                        + record.token() + " fence=" + fence;
     }
 
     private String unknown(final int handle) {
@@ -304,6 +403,26 @@ public final class FenceLedger implements AutoCloseable {
 
     private static String unknown(final int handle, final int known) {
         return "handle was never assigned: handle=" + handle + " resources=" + known;
+    }
+
+    /**
+     * Returns whether the offsets are final. Until then, the members of an upgraded cluster may have counted different
+     * ones, because each has its own start of history.
+     */
+    public boolean isNumbered() {
+        return isNumbered;
+    }
+
+    /** Returns the offset of a resource's next accepted write. After a write is applied, its offset is one less. */
+    public long offsetNext(final int handle) {
+        return UnsafeApi.getLong(slotOf(handle) + OFFSET_NEXT);
+    }
+
+    private long slotOf(final int handle) {
+        if (handle < 0 || handle >= memory.size()) {
+            throw new IllegalArgumentException("no such resource: handle=" + handle + " resources=" + memory.size());
+        }
+        return memory.slot(handle);
     }
 
     /** Returns the token floor, or 0 if there is none. */
@@ -354,11 +473,8 @@ public final class FenceLedger implements AutoCloseable {
      * @return {@code resource}
      */
     public FenceState read(final int handle, final FenceState resource) {
-        if (handle < 0 || handle >= memory.size()) {
-            throw new IllegalArgumentException("no such resource: handle=" + handle + " resources=" + memory.size());
-        }
+        final long slot = slotOf(handle);
         memory.name(handle, resource.nameOf(handle));
-        final long slot = memory.slot(handle);
         final boolean isJournaled = isJournaled(slot);
         resource.fence(
                 UnsafeApi.getLong(slot + (isJournaled ? TOKEN : LOGGED_TOKEN)),
@@ -371,6 +487,11 @@ public final class FenceLedger implements AutoCloseable {
                         UnsafeApi.getLong(slot + LAST_SEQUENCE),
                         UnsafeApi.getInt(slot + LAST_PAYLOAD_CRC),
                         isJournaled ? UnsafeApi.getInt(slot + RUNNING_CRC) : 0)
+                .offsets(
+                        UnsafeApi.getLong(slot + OFFSET_TRIMMED),
+                        UnsafeApi.getLong(slot + OFFSET_NEXT),
+                        UnsafeApi.getLong(slot + INCARNATION),
+                        UnsafeApi.getLong(slot + KEPT) != 0)
                 .lastRecord(
                         UnsafeApi.getLong(slot + LAST_GENERATION),
                         UnsafeApi.getLong(slot + LAST_POSITION),
@@ -384,5 +505,6 @@ public final class FenceLedger implements AutoCloseable {
         journaled = 0;
         logged = 0;
         floor = 0;
+        isNumbered = false;
     }
 }

@@ -57,6 +57,7 @@ public final class FenceLogReplay {
 
     private void restore() {
         table.applyFloor(checkpoint.floor());
+        table.numbered(source.isNumbered());
         final FenceState resource = new FenceState();
         while (source.nextResource(resource)) {
             final String violation = table.restore(resource);

@@ -4,7 +4,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A reusable view of one resource's state: its name, its fence and its last accepted record. The name buffer is valid
+ * A reusable view of one resource's state: its name, fence, offsets and last accepted record. The name buffer is valid
  * until the view is filled again or its source advances. The {@code last…} values are 0 if no write was accepted.
  *
  * <p>Not thread-safe.
@@ -28,6 +28,10 @@ public final class FenceState {
     private long lastLocator;
     private long reclaimedToken;
     private boolean isReclaimJournaled = true;
+    private long offsetTrimmed;
+    private long offsetNext;
+    private long incarnation;
+    private boolean isKept;
 
     public FenceState() {}
 
@@ -73,6 +77,25 @@ public final class FenceState {
         lastPosition = position;
         lastLocator = locator;
         return this;
+    }
+
+    /** Sets the {@link #offsetTrimmed()}, {@link #offsetNext()}, {@link #incarnation()} and {@link #isKept()}. */
+    public FenceState offsets(
+            final long newTrimmed, final long newNext, final long newIncarnation, final boolean newIsKept) {
+        offsetTrimmed = newTrimmed;
+        offsetNext = newNext;
+        incarnation = newIncarnation;
+        isKept = newIsKept;
+        return this;
+    }
+
+    /**
+     * Sets the offsets of a resource whose earlier records cannot be counted. Its last record never gets the offset 0,
+     * so that no reader mistakes it for the whole history. Call it after {@link #last} and {@link #lastRecord}.
+     */
+    public FenceState estimateOffsets() {
+        final long offsetLast = Math.max(1, lastSequence - 1);
+        return hasRecord() ? offsets(offsetLast, offsetLast + 1, lastPosition, false) : offsets(0, 0, 0, false);
     }
 
     /** Sets the handle, and wraps the name without copying it. */
@@ -169,5 +192,25 @@ public final class FenceState {
     /** {@return whether there is a last accepted record, and it is not a deletion} */
     public boolean hasRecord() {
         return lastPosition > 0 && lastLocator != DELETION_LOCATOR;
+    }
+
+    /** {@return the lowest offset that may be read; above 0 after a trim, or if an upgrade found history missing} */
+    public long offsetTrimmed() {
+        return offsetTrimmed;
+    }
+
+    /** {@return the offset of the next accepted write; a deletion resets it to 0} */
+    public long offsetNext() {
+        return offsetNext;
+    }
+
+    /** {@return the position of the record with which the offsets began, or 0 if there is no record} */
+    public long incarnation() {
+        return incarnation;
+    }
+
+    /** {@return whether a holder has trimmed the resource, so that retention must keep its untrimmed records} */
+    public boolean isKept() {
+        return isKept;
     }
 }

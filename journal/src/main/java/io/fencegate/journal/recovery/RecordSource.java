@@ -33,6 +33,27 @@ public interface RecordSource {
     boolean next(RecordView record);
 
     /**
+     * Looks at a later record of the same segment, without advancing. This may invalidate the bytes of earlier records.
+     * A source without atomic batches need not implement it.
+     *
+     * @param distance from the record that {@link #next} last returned: 1 in the first call, and one more in each further
+     *     call
+     * @param record receives the record or a defect, as from {@link #next}
+     * @return false if the segment's readable data ends before that record
+     */
+    default boolean peek(final int distance, final RecordView record) {
+        throw new UnsupportedOperationException("cannot read a batch: file=" + file());
+    }
+
+    /**
+     * Puts back the record that {@link #next} last returned, as if it had not been read. A source without atomic batches
+     * need not implement it.
+     */
+    default void unread() {
+        throw new UnsupportedOperationException("cannot read a batch: file=" + file());
+    }
+
+    /**
      * Scans a generation for records after the last intact one that {@link #next} returned, that is, after a hole or
      * damage.
      *

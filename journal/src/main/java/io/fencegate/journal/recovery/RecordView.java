@@ -14,6 +14,15 @@ public final class RecordView {
     /** The handle of a record that has no resource, or whose resource was never opened. */
     public static final int NO_HANDLE = -1;
 
+    /** The bit of {@link #flags()} that marks a chunk of a snapshot. */
+    public static final int FLAG_CHUNK = 1;
+
+    /** The bit of {@link #flags()} that marks a snapshot's first chunk. */
+    public static final int FLAG_FIRST_CHUNK = 2;
+
+    /** The bit of {@link #flags()} that marks a snapshot's last chunk. */
+    public static final int FLAG_LAST_CHUNK = 4;
+
     private static final int DELETION_CRC = -1;
 
     /** The type of a record. */
@@ -30,7 +39,16 @@ public final class RecordView {
         REQUEST_REFUSED,
 
         /** A fence without a record was removed from a full table. Its handle may be given to another resource. */
-        FENCE_RECLAIMED
+        FENCE_RECLAIMED,
+
+        /** The holder gave up a resource's records below {@link RecordView#offsetTrimmed()}, and keeps the others. */
+        RESOURCE_TRIMMED,
+
+        /**
+         * The leader of an upgraded cluster set a resource's offsets for all members. A record without a handle follows
+         * the last resource.
+         */
+        OFFSETS_ASSIGNED
     }
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
@@ -61,6 +79,13 @@ public final class RecordView {
     private int omitted;
     private int refusedLength;
     private int refusedCrc;
+    private int batchIndex;
+    private int batchCount;
+    private int flags;
+    private long offsetTrimmed;
+    private long offsetNext;
+    private long incarnation;
+    private boolean isNumberedStart;
 
     /** Creates an empty view. */
     public RecordView() {}
@@ -83,18 +108,21 @@ public final class RecordView {
         locator = 0;
         handle = NO_HANDLE;
         timestampNs = 0;
+        isNumberedStart = false;
         return position(0, 0)
                 .chain(0, 0, 0)
                 .grant(0, 0, 0)
                 .write(0, 0)
                 .refusal(0, 0, 0)
                 .refusedPayload(-1, 0)
+                .batch(0, kind == Kind.WRITE_ACCEPTED ? 1 : 0, 0)
+                .offsets(0, 0, 0)
                 .started(0, 0);
     }
 
     /**
-     * Internal: makes this an accepted write. After another accepted write it clears nothing, so the caller sets every
-     * field that such a record has.
+     * Internal: makes this an accepted write without a batch or flags. After another such write it clears nothing, so
+     * the caller sets every field that such a record has.
      *
      * @param buffer that holds the encoded record
      * @param offset of its first byte
@@ -103,7 +131,7 @@ public final class RecordView {
      * @return this view
      */
     public RecordView accepted(final DirectBuffer buffer, final int offset, final int length, final int payloadLength) {
-        if (kind != Kind.WRITE_ACCEPTED) {
+        if (kind != Kind.WRITE_ACCEPTED || (batchCount - 1 | flags) != 0) {
             clear(Kind.WRITE_ACCEPTED);
         }
         return encoded(buffer, offset, length).bytes(buffer, offset + length - payloadLength, payloadLength);
@@ -489,5 +517,86 @@ public final class RecordView {
     /** {@return the client's CRC-32C of a refused write, if {@link #refusedLength()} is not negative} */
     public int refusedCrc() {
         return refusedCrc;
+    }
+
+    /**
+     * Internal: sets the batch and the flags of an accepted write.
+     *
+     * @param index the record's number in its batch, from 0
+     * @param count the number of records in the batch
+     * @param flags the record's flags
+     * @return this view
+     */
+    public RecordView batch(final int index, final int count, final int flags) {
+        batchIndex = index;
+        batchCount = count;
+        this.flags = flags;
+        return this;
+    }
+
+    /** {@return an accepted write's number in its atomic batch, counted from 0} */
+    public int batchIndex() {
+        return batchIndex;
+    }
+
+    /** {@return the number of records in an accepted write's atomic batch; 1 for a single write} */
+    public int batchCount() {
+        return batchCount;
+    }
+
+    /** {@return false only if the next record belongs to the same atomic batch} */
+    public boolean isBatchEnd() {
+        return batchIndex + 1 >= batchCount;
+    }
+
+    /** {@return the flags of an accepted write, such as {@link #FLAG_CHUNK}; 0 for an ordinary record} */
+    public int flags() {
+        return flags;
+    }
+
+    /**
+     * Internal: sets the fields of a trim or of assigned offsets.
+     *
+     * @param offsetTrimmed the lowest offset that may be read
+     * @param offsetNext the assigned next offset; 0 for a trim
+     * @param incarnation the assigned incarnation; 0 for a trim
+     * @return this view
+     */
+    public RecordView offsets(final long offsetTrimmed, final long offsetNext, final long incarnation) {
+        this.offsetTrimmed = offsetTrimmed;
+        this.offsetNext = offsetNext;
+        this.incarnation = incarnation;
+        return this;
+    }
+
+    /** {@return the lowest offset that a trim or an assignment leaves readable} */
+    public long offsetTrimmed() {
+        return offsetTrimmed;
+    }
+
+    /** {@return the offset that an assignment gives to the resource's next write} */
+    public long offsetNext() {
+        return offsetNext;
+    }
+
+    /** {@return the incarnation that an assignment gives to the resource} */
+    public long incarnation() {
+        return incarnation;
+    }
+
+    /**
+     * Internal: marks a generation's start record as written by a release that has offsets.
+     *
+     * @param isNumbered whether the record has schema version 4 or later
+     * @return this view
+     */
+    public RecordView numberedStart(final boolean isNumbered) {
+        isNumberedStart = isNumbered;
+        return this;
+    }
+
+    /** {@return whether the offsets of all resources are final from this record on} */
+    public boolean isNumbering() {
+        return isNumberedStart || kind == Kind.OFFSETS_ASSIGNED && handle == NO_HANDLE;
     }
 }

@@ -16,6 +16,14 @@ public interface RecoveryHandler {
     }
 
     /**
+     * Called after {@link #onRecovered} if the recovered offsets are final. A journal that starts a new generation is
+     * numbered from then on, whether or not this is called.
+     */
+    default void onNumbered() {
+        // Only a member of a replicated gateway can have provisional offsets.
+    }
+
+    /**
      * Called for each resource, in handle order.
      *
      * @param resource a reused view, valid only during this call

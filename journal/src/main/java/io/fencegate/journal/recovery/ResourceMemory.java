@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The off-heap storage of a {@link FenceLedger}: one slot per handle, the names, and a hash index from name to handle.
- * A resource with a 24-byte name takes about 150 bytes.
+ * A resource with a 24-byte name takes about 180 bytes.
  * <pre>
  *    0                              8
  *   +------------------------------+------------------------------+
@@ -23,6 +23,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * 80|         loggedToken          |        loggedClientId        |  from the fence log
  *   +------------------------------+------------------------------+
  * 96|          loggedSeal          |        reclaimedToken        |  negative while only the fence log has that reclaim
+ *   +------------------------------+------------------------------+
+ *112|          offsetNext          |         incarnation          |
+ *   +------------------------------+------------------------------+
+ *128|        offsetTrimmed         |         kept: 0 or 1         |
  *   +------------------------------+------------------------------+
  *  name    length (1 byte) | bytes; length 0 for a vacant handle
  *  index   handle + 1 in each bucket, or 0 if free; linear probing, at most half full
@@ -45,9 +49,13 @@ final class ResourceMemory implements AutoCloseable {
     static final int LOGGED_CLIENT_ID = 88;
     static final int LOGGED_SEAL = 96;
     static final int RECLAIMED_TOKEN = 104;
+    static final int OFFSET_NEXT = 112;
+    static final int INCARNATION = 120;
+    static final int OFFSET_TRIMMED = 128;
+    static final int KEPT = 136;
 
     private static final int NAME_OFFSET = 56;
-    private static final int SLOT_LENGTH = 112;
+    private static final int SLOT_LENGTH = 144;
     private static final long BUCKETS_INITIAL = 1 << 10;
     private static final long NAMES_SLACK = 64 << 10;
 

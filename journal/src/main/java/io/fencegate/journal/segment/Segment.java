@@ -33,6 +33,15 @@ public final class Segment {
     /** The last 1/16 of a segment is reserved for fences. */
     private static final int FENCE_RESERVE_DIVISOR = 16;
 
+    /**
+     * The shortest file in which the longest batch fits, besides Chronicle's metadata and the reserve for fences. A batch
+     * never spans segments, so a shorter segment gets a file of this length, whose extra space only a batch can use.
+     */
+    static final int FILE_LENGTH_MIN = 22 * (64 << 10);
+
+    /** A document's length word and its longest padding. */
+    private static final int FRAMING_LENGTH = 2 * Integer.BYTES - 1;
+
     private static final int PAGE_LENGTH = 4096;
     private static final int PREFETCH_LENGTH = 4 * BitUtil.CACHE_LINE_LENGTH;
 
@@ -44,15 +53,24 @@ public final class Segment {
     private final UnsafeBuffer mapped;
     private final int writesEnd;
     private final AtomicInteger end = new AtomicInteger();
+    private final int batchEnd;
+    private final int begin;
+    private int batchDocument;
+    private int batchFirstLength;
     private volatile long positionLast;
     private volatile Segment next;
 
-    /** Maps the file of a queue whose only document is the segment's header. The caller then closes the queue. */
+    /**
+     * Maps the file of a queue whose only document is the segment's header. The caller then closes the queue.
+     *
+     * @param length of the file
+     * @param writesLength the configured segment length, at most that of the file; 0 if the segment is only for fences
+     */
     Segment(
             final SegmentId id,
             final int salt,
             final int length,
-            final boolean isForFences,
+            final int writesLength,
             final FileChannel channel,
             final ExcerptAppender appender) {
         this.id = id;
@@ -62,7 +80,14 @@ public final class Segment {
         end.set(BitUtil.align((int) appender.wire().bytes().writePosition(), Integer.BYTES));
         pages = new SegmentPages(appender.currentFile().toPath(), length);
         mapped = pages.buffer();
-        writesEnd = isForFences ? 0 : length - length / FENCE_RESERVE_DIVISOR;
+        begin = end.getPlain();
+        writesEnd = writesLength - writesLength / FENCE_RESERVE_DIVISOR;
+        batchEnd = writesLength == 0 ? 0 : length - length / FENCE_RESERVE_DIVISOR;
+    }
+
+    /** Returns an upper bound on the space that a batch takes, given its records and their total payload. */
+    public static int batchLength(final int count, final int payloadLength) {
+        return count * (JournalLimits.APPENDED_FIXED_LENGTH + FRAMING_LENGTH) + payloadLength;
     }
 
     /** Returns the random salt of the records' checksums. */
@@ -83,6 +108,11 @@ public final class Segment {
     /** Returns whether a record fits without using the reserve for fences. */
     boolean fitsWrite(final int recordLength) {
         return recordLength + OVERHEAD_LENGTH <= writesEnd - end.getPlain();
+    }
+
+    /** Returns whether a batch fits. As the first content of a short segment, it may exceed the segment length. */
+    boolean fitsBatch(final int batchLength) {
+        return fitsWrite(batchLength) || end.getPlain() == begin && batchLength + OVERHEAD_LENGTH <= batchEnd - begin;
     }
 
     /** Returns whether a record fits, using the reserve for fences if necessary. */
@@ -128,6 +158,25 @@ public final class Segment {
     public long commit(final int recordLength) {
         final int document = end.getPlain();
         mapped.putIntRelease(document, recordLength);
+        return advance(document, recordLength);
+    }
+
+    /**
+     * Like {@link #commit}, for the first record of a batch, but leaves its length word unwritten. Readers stop there,
+     * so they see nothing of the batch before {@link #commitBatch}, even if the process is killed.
+     */
+    public long beginBatch(final int recordLength) {
+        batchDocument = end.getPlain();
+        batchFirstLength = recordLength;
+        return advance(batchDocument, recordLength);
+    }
+
+    /** Makes all records since {@link #beginBatch} visible to readers. */
+    public void commitBatch() {
+        mapped.putIntRelease(batchDocument, batchFirstLength);
+    }
+
+    private long advance(final int document, final int recordLength) {
         end.setRelease(BitUtil.align(document + Integer.BYTES + recordLength, Integer.BYTES));
         return SegmentLocator.of(id.number(), document);
     }

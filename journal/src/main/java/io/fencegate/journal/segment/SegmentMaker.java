@@ -64,21 +64,22 @@ public final class SegmentMaker {
      * Creates and syncs an empty segment.
      *
      * @param number a number that the generation has not used
-     * @param isForFences whether the whole segment is reserved for fences
+     * @param length of the file
+     * @param writesLength the configured segment length, at most that of the file; 0 if the segment is only for fences
      * @throws IOException if disk space or file descriptors have run out; the call can be retried
      */
-    Segment create(final int number, final int length, final boolean isForFences) throws IOException {
+    Segment create(final int number, final int length, final int writesLength) throws IOException {
         try {
             // An earlier attempt that ran out of file descriptors could not clean up after itself.
             directory.deleteSegment(generation, number);
-            return create(new SegmentId(journalId, generation, number), length, isForFences);
+            return create(new SegmentId(journalId, generation, number), length, writesLength);
         } catch (final RuntimeException e) {
             // Chronicle reports a file that it cannot open with an unchecked exception.
             throw new IOException("cannot create the segment: file=" + directory.segmentFile(generation, number), e);
         }
     }
 
-    private Segment create(final SegmentId id, final int length, final boolean isForFences) throws IOException {
+    private Segment create(final SegmentId id, final int length, final int writesLength) throws IOException {
         final Path queueDirectory = directory.segment(generation, id.number());
         final Path file = directory.segmentFile(generation, id.number());
         FileChannel channel = null;
@@ -100,7 +101,7 @@ public final class SegmentMaker {
                 channel.force(true);
                 JournalDirectory.sync(queueDirectory);
                 JournalDirectory.sync(queueDirectory.getParent());
-                return new Segment(id, salt, length, isForFences, channel, appender);
+                return new Segment(id, salt, length, writesLength, channel, appender);
             }
         } catch (final IOException | RuntimeException e) {
             CloseHelper.quietClose(channel);

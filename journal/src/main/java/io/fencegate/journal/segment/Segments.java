@@ -41,6 +41,7 @@ public final class Segments implements AutoCloseable {
     private final SegmentMaker maker;
     private final FileStore store;
     private final int length;
+    private final int fileLength;
     private final long freeFloorBytes;
     private final boolean isSynced;
     private final boolean refusesWhenExhausted;
@@ -92,6 +93,7 @@ public final class Segments implements AutoCloseable {
         // A replica must apply what is committed, and its leader refuses writes for it.
         refusesWhenExhausted = number == 1 && new FileSystemKind(store.type()).isCopyOnWrite();
         this.length = length & -PAGE_LENGTH;
+        fileLength = Math.max(this.length, Segment.FILE_LENGTH_MIN);
         this.freeFloorBytes = freeFloorBytes;
         this.isSynced = isSynced;
         // A continued generation has no start record, and a replica appends nothing to a segment that is only for
@@ -109,7 +111,9 @@ public final class Segments implements AutoCloseable {
     private Segment createAtStartup(final int number, final boolean isSmallOneForFences) {
         try {
             isFull = !hasSpace();
-            return create(number, isFull ? START_LENGTH : length, isFull && isSmallOneForFences);
+            return isFull
+                    ? create(number, START_LENGTH, isSmallOneForFences ? 0 : START_LENGTH)
+                    : create(number, fileLength, length);
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     "cannot allocate the first segment of a new generation: store=" + store
@@ -130,14 +134,14 @@ public final class Segments implements AutoCloseable {
         }
     }
 
-    private Segment create(final int number, final int segmentLength, final boolean isForFences) throws IOException {
-        final Segment segment = maker.create(number, segmentLength, isForFences);
+    private Segment create(final int number, final int segmentLength, final int writesLength) throws IOException {
+        final Segment segment = maker.create(number, segmentLength, writesLength);
         segment.expectSyncs(isSynced);
         return segment;
     }
 
     private boolean hasSpace() throws IOException {
-        return store.getUsableSpace() - length >= Math.max(freeFloorBytes, maker.startupReserveLength());
+        return store.getUsableSpace() - fileLength >= Math.max(freeFloorBytes, maker.startupReserveLength());
     }
 
     /**
@@ -163,6 +167,23 @@ public final class Segments implements AutoCloseable {
             return segment;
         }
         throw new IllegalStateException("journal is full: segment=" + segment.number() + " length=" + recordLength);
+    }
+
+    /**
+     * Returns the segment for a whole batch, and switches to the next segment if necessary.
+     *
+     * @param batchLength see {@link Segment#batchLength}
+     * @param positionLast the position of the previous record
+     * @throws IllegalStateException if there is no room; callers check {@link #hasRoomForBatch} first
+     */
+    public Segment takeForBatch(final int batchLength, final long positionLast) {
+        final Segment segment = current;
+        return segment.fitsBatch(batchLength) ? segment : take(batchLength, false, positionLast);
+    }
+
+    /** Returns whether a batch of this {@link Segment#batchLength} can be appended now. */
+    public boolean hasRoomForBatch(final int batchLength) {
+        return hasRoom(batchLength) || !isExhausted && !arePagesRefused && current.fitsBatch(batchLength);
     }
 
     /** Returns whether a write or refusal record of this length can be appended now. */
@@ -279,7 +300,7 @@ public final class Segments implements AutoCloseable {
                 markFull("free space would fall below the disk reserve", null);
                 return 0;
             }
-            last.next(create(last.number() + 1, length, false));
+            last.next(create(last.number() + 1, fileLength, length));
         } catch (final IOException e) {
             markFull("cannot create the next segment", e);
             return 0;

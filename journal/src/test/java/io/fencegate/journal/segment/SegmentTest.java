@@ -61,7 +61,7 @@ class SegmentTest {
     }
 
     private Segment make() throws IOException {
-        return new SegmentMaker(new JournalDirectory(directory), 1, 1).create(1, LENGTH, false);
+        return new SegmentMaker(new JournalDirectory(directory), 1, 1).create(1, LENGTH, LENGTH);
     }
 
     private long append(final Segment segment) {
