@@ -1,0 +1,200 @@
+package io.fencegate.client.session.reader;
+
+import io.fencegate.client.session.writer.GatewayIdentity;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Verified records that wait for delivery. An added record becomes visible when its batch is committed. The accessors
+ * refer to the record that {@link #next} has moved to, until another one is added.
+ *
+ * <pre>
+ *   | delivered | ready | incomplete batch | free |
+ *               head    committed          tail
+ * </pre>
+ *
+ * <p>Not thread-safe. It allocates only to grow.
+ */
+public final class RecordQueue {
+    /** In addition to the {@link io.fencegate.codecs.RecordFlags}: the chunk is part of a snapshot to load. */
+    public static final int LOAD = 1 << 8;
+
+    private static final int OFFSET = 0;
+    private static final int TOKEN = 8;
+    private static final int SEQUENCE = 16;
+    private static final int GENERATION = 24;
+    private static final int POSITION = 32;
+    private static final int TIMESTAMP_NS = 40;
+    private static final int PAYLOAD_LENGTH = 48;
+    private static final int FLAGS = 52;
+    private static final int BATCH_INDEX = 56;
+    private static final int BATCH_COUNT = 60;
+    private static final int HEAD_LENGTH = 64;
+    private static final int IDLE_CAPACITY_MAX = 4096;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(ArrayUtil.EMPTY_BYTE_ARRAY);
+    private int current;
+    private int head;
+    private int committed;
+    private int tail;
+    private long incarnation;
+    private GatewayIdentity gateway;
+
+    RecordQueue() {}
+
+    /** Adds the response's current record. */
+    void add(final long offset, final int flags, final FetchResponse record) {
+        final int length = record.payloadLength();
+        reserve(entryLength(length));
+        buffer.putLong(tail + OFFSET, offset);
+        buffer.putLong(tail + TOKEN, record.token());
+        buffer.putLong(tail + SEQUENCE, record.sequence());
+        buffer.putLong(tail + GENERATION, record.recordGeneration());
+        buffer.putLong(tail + POSITION, record.position());
+        buffer.putLong(tail + TIMESTAMP_NS, record.timestampNs());
+        buffer.putInt(tail + PAYLOAD_LENGTH, length);
+        buffer.putInt(tail + FLAGS, flags);
+        buffer.putInt(tail + BATCH_INDEX, record.batchIndex());
+        buffer.putInt(tail + BATCH_COUNT, record.batchCount());
+        buffer.putBytes(tail + HEAD_LENGTH, record.buffer(), record.payloadOffset(), length);
+        tail += entryLength(length);
+    }
+
+    private void reserve(final int length) {
+        if (tail + length <= buffer.capacity()) {
+            return;
+        }
+        final int used = tail - head;
+        final byte[] old = buffer.byteArray();
+        final byte[] array = used + length <= old.length ? old : new byte[BitUtil.findNextPositivePowerOfTwo(used + length)];
+        System.arraycopy(old, head, array, 0, used);
+        buffer.wrap(array);
+        committed -= head;
+        tail = used;
+        head = 0;
+    }
+
+    private static int entryLength(final int payloadLength) {
+        return HEAD_LENGTH + BitUtil.align(payloadLength, Long.BYTES);
+    }
+
+    void commit() {
+        committed = tail;
+    }
+
+    void dropUncommitted() {
+        tail = committed;
+    }
+
+    void identify(final long newIncarnation, final GatewayIdentity newGateway) {
+        incarnation = newIncarnation;
+        gateway = newGateway;
+    }
+
+    /** Frees the memory of an earlier burst, unless it is in use. */
+    void shrink() {
+        if (head == tail && buffer.capacity() > IDLE_CAPACITY_MAX) {
+            buffer.wrap(ArrayUtil.EMPTY_BYTE_ARRAY);
+            head = 0;
+            committed = 0;
+            tail = 0;
+        }
+    }
+
+    int readyLength() {
+        return committed - head;
+    }
+
+    int uncommittedLength() {
+        return tail - committed;
+    }
+
+    /** Returns the offset of the record that {@link #next} moves to. Requires {@link #hasNext}. */
+    long nextOffset() {
+        return buffer.getLong(head + OFFSET);
+    }
+
+    /** Moves the ready records to a new queue, which another thread may then use. */
+    public RecordQueue takeReady() {
+        final RecordQueue taken = new RecordQueue();
+        final byte[] array = new byte[readyLength()];
+        buffer.getBytes(head, array);
+        taken.buffer.wrap(array);
+        taken.committed = array.length;
+        taken.tail = array.length;
+        taken.identify(incarnation, gateway);
+        head = committed;
+        return taken;
+    }
+
+    public boolean hasNext() {
+        return head < committed;
+    }
+
+    /** Moves to the next ready record, and returns false if there is none. */
+    public boolean next() {
+        if (head == committed) {
+            return false;
+        }
+        current = head;
+        head += entryLength(payloadLength());
+        return true;
+    }
+
+    /** Returns the position of a reader that has processed the current record. */
+    public LogPosition positionAfter() {
+        return new LogPosition(offset() + 1, incarnation, generation(), position(), gateway);
+    }
+
+    public long offset() {
+        return buffer.getLong(current + OFFSET);
+    }
+
+    public long token() {
+        return buffer.getLong(current + TOKEN);
+    }
+
+    public long sequence() {
+        return buffer.getLong(current + SEQUENCE);
+    }
+
+    public long generation() {
+        return buffer.getLong(current + GENERATION);
+    }
+
+    public long position() {
+        return buffer.getLong(current + POSITION);
+    }
+
+    public long timestampNs() {
+        return buffer.getLong(current + TIMESTAMP_NS);
+    }
+
+    public int batchIndex() {
+        return buffer.getInt(current + BATCH_INDEX);
+    }
+
+    public int batchCount() {
+        return buffer.getInt(current + BATCH_COUNT);
+    }
+
+    /** Returns whether the record has one of the {@link io.fencegate.codecs.RecordFlags}, or {@link #LOAD}. */
+    public boolean has(final int flag) {
+        return (buffer.getInt(current + FLAGS) & flag) != 0;
+    }
+
+    /** Returns the buffer that contains the payload. */
+    public DirectBuffer buffer() {
+        return buffer;
+    }
+
+    public int payloadOffset() {
+        return current + HEAD_LENGTH;
+    }
+
+    public int payloadLength() {
+        return buffer.getInt(current + PAYLOAD_LENGTH);
+    }
+}

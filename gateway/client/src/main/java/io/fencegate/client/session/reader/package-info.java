@@ -1,0 +1,2 @@
+/** Internal: the deterministic cursor that reads a resource by offset. */
+package io.fencegate.client.session.reader;
