@@ -90,7 +90,7 @@
         <field name="position" id="2" type="int64" description="Records from this position on; 0: from the oldest retained one; the highest int64, with following 2: from the record that a Read would return"/>
         <field name="token" id="3" type="int64" description="Records of this token and later ones; 0: of any"/>
         <field name="sequence" id="4" type="int64" description="Of that token, records from this sequence on"/>
-        <field name="following" id="5" type="uint8" description="0: ends with the last record accepted before the request; 1: continues with later records; 2: the same, with ReplayProgress messages"/>
+        <field name="following" id="5" type="uint8" description="0: ends with the last record accepted before the request; 1: continues with later records; 2: the same, with ReplayProgress messages; plus 4: with ReplayOffset messages"/>
         <data name="resource" id="6" type="nameEncoding" description="Name of the resource"/>
     </sbe:message>
 
@@ -317,6 +317,11 @@
         <field name="verdict" id="2" type="verdictCode" description="FOUND, or the reason for the refusal"/>
         <field name="hasMore" id="3" type="uint8" description="1 if there may be resources after this page, else 0"/>
         <data name="entries" id="4" type="payloadEncoding" description="In byte order of the names: io.fencegate.codecs.packed.ResourceEntries"/>
+    </sbe:message>
+
+    <sbe:message name="ReplayOffset" id="38" description="The offset of the next ReplayedRecord, for a Replay that asked for offsets">
+        <field name="recordOffset" id="1" type="int64" description="Later records count up from it, until a deletion or the next ReplayOffset; -1: not known"/>
+        <field name="isHistoryMissing" id="2" type="uint8" description="1 if the replay starts at the oldest retained record, and retention has removed earlier ones"/>
     </sbe:message>
 
     <!-- client to sequencer -->

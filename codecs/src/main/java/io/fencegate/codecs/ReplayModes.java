@@ -11,6 +11,9 @@ public final class ReplayModes {
     /** As {@link #FOLLOWING}, with {@code ReplayProgress} messages. Older gateways refuse it as malformed. */
     public static final short FOLLOWING_WITH_PROGRESS = 2;
 
+    /** Added to any mode, it requests {@code ReplayOffset} messages. Older gateways refuse it as malformed. */
+    public static final short WITH_OFFSETS = 4;
+
     /** With {@link #FOLLOWING_WITH_PROGRESS}: start at the record that a read would return, or else at the next one. */
     public static final long POSITION_LAST = Long.MAX_VALUE;
 

@@ -3,6 +3,7 @@ package io.fencegate.codecs;
 import io.fencegate.codecs.wire.ReplayBegunEncoder;
 import io.fencegate.codecs.wire.ReplayEncoder;
 import io.fencegate.codecs.wire.ReplayEndedEncoder;
+import io.fencegate.codecs.wire.ReplayOffsetEncoder;
 import io.fencegate.codecs.wire.ReplayProgressEncoder;
 import io.fencegate.codecs.wire.ReplayedRecordEncoder;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +53,13 @@ final class ReplayMessages {
                         .position(0x1102030405060708L)
                         .positionEnd(0x1202030405060708L)
                         .generationTrimmed(0x1302030405060708L)
+                        .encodedLength());
+        messages.put(
+                "ReplayOffset",
+                (buffer, header) -> new ReplayOffsetEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .recordOffset(0x1102030405060708L)
+                        .isHistoryMissing((short) 1)
                         .encodedLength());
         messages.put(
                 "ReplayEnded",
