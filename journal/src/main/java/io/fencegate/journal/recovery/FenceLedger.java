@@ -21,6 +21,7 @@ import static io.fencegate.journal.recovery.ResourceMemory.TOKEN;
 
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The off-heap table of all resources, which recovery builds from the fence log and the journal. It enforces their
@@ -433,6 +434,16 @@ public final class FenceLedger implements AutoCloseable {
     /** {@return the number of handles so far, including vacant ones; they are 0 to size - 1} */
     public int size() {
         return memory.size();
+    }
+
+    /** Returns the handle that has a name, or {@link RecordView#NO_HANDLE}. The name fills its buffer. */
+    public int find(final DirectBuffer name) {
+        return memory.find(name);
+    }
+
+    /** Points {@code view} at a handle's name, which is valid until the table is next updated. */
+    public void name(final int handle, final UnsafeBuffer view) {
+        memory.name(handle, view);
     }
 
     /** Returns the total length of all names, in bytes. */

@@ -124,6 +124,18 @@ final class ResourceMemory implements AutoCloseable {
         size++;
     }
 
+    /** Returns the handle that has a name, or -1. */
+    int find(final DirectBuffer bytes) {
+        if (size == 0) {
+            return -1;
+        }
+        long bucket = bucketOf(bytes);
+        while (handleAt(bucket) >= 0 && !isNamed(handleAt(bucket), bytes)) {
+            bucket = next(bucket);
+        }
+        return handleAt(bucket);
+    }
+
     /** Names a vacant handle and returns it. If another handle has this name, returns that one and changes nothing. */
     int assign(final int handle, final DirectBuffer bytes) {
         long bucket = bucketOf(bytes);
