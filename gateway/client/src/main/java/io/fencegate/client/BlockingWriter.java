@@ -3,12 +3,16 @@ package io.fencegate.client;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.gateway.Receipts;
 import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.link.CallTimer;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.Opened;
+import io.fencegate.client.session.writer.Request;
 import io.fencegate.client.session.writer.SessionPort;
 import io.fencegate.client.session.writer.StopReason;
+import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
@@ -37,6 +41,7 @@ final class BlockingWriter {
     private final boolean maySleepInDriver;
 
     private boolean isWriting;
+    private Receipt receiptLast;
 
     BlockingWriter(final GatewayLink gateway, final WriterSession writer, final ClientConfig config) {
         this.gateway = gateway;
@@ -78,19 +83,43 @@ final class BlockingWriter {
         return writer.life().opened();
     }
 
-    /** Writes a record or, if {@code isDeletion} is set, ignores the payload and deletes the resource. */
-    Receipt write(final DirectBuffer buffer, final int offset, final int length, final boolean isDeletion) {
+    Receipt write(final DirectBuffer buffer, final int offset, final int length) {
+        return submit(Objects.requireNonNull(buffer, "buffer"), offset, length, null);
+    }
+
+    Receipt delete() {
+        return submit(null, 0, 0, null);
+    }
+
+    /** Returns the receipt of a batch's last record, and nothing of use for a trim. */
+    Receipt submit(final Request request) {
+        return submit(null, 0, 0, request);
+    }
+
+    /** Returns the next offset. If the gateway has reported none, it opens again to see whether that has changed. */
+    long awaitOffsets() {
+        writer.askForOffsets();
+        awaitOpen();
+        if (writer.offsetNext() < 0) {
+            throw WriterErrors.unsupported(writer.grant());
+        }
+        return writer.offsetNext();
+    }
+
+    /** Submits the request if there is one, or else the payload if there is one, or else a deletion. */
+    private Receipt submit(final DirectBuffer buffer, final int offset, final int length, final Request request) {
         startWrite();
-        final DriverAccess driver = maySleepInDriver ? gateway.watchedDriver() : null;
+        // A batch may wait for room to send its other parts, and no response would end that sleep.
+        final DriverAccess driver = maySleepInDriver && request == null ? gateway.watchedDriver() : null;
         if (driver != null) {
             driver.startWait();
         }
         try {
             checkSession();
-            final long sequence = offer(buffer, offset, length, isDeletion);
+            offer(buffer, offset, length, request);
             while (!window.hasAnswer()) {
                 if (timer.isOver()) {
-                    throw timeOut(sequence);
+                    throw timeOut();
                 }
                 pollOrIdle(driver);
             }
@@ -112,7 +141,7 @@ final class BlockingWriter {
             while (next != null || window.size() > 0) {
                 if (window.size() == 0) {
                     // A payload that cannot be offered may end the call only when no earlier write is pending.
-                    offer(next, 0, next.capacity(), false);
+                    offer(next, 0, next.capacity(), null);
                     next = nextOf(payloads);
                 }
                 for (int i = 0; i < OFFERS_PER_POLL && next != null && tryOffer(next); i++) {
@@ -124,6 +153,48 @@ final class BlockingWriter {
             abandonWrites();
             isWriting = false;
         }
+    }
+
+    /** Waits only for room. After a failure of this or an earlier batch, which it throws, no write is pending. */
+    void queue(final Batch batch) {
+        pipeline(() -> {
+            checkSession();
+            takeReceipts(this::keep);
+            while (window.size() > 0) {
+                if (tryOffer(null, 0, 0, batch) >= 0) {
+                    return;
+                }
+                collect(this::keep);
+            }
+            offer(null, 0, 0, batch);
+        });
+    }
+
+    /** Waits for the queued batches, and returns the receipt of the last accepted one, or null. */
+    Receipt awaitQueued() {
+        pipeline(() -> {
+            while (window.size() > 0) {
+                collect(this::keep);
+            }
+        });
+        return receiptLast;
+    }
+
+    private void pipeline(final Runnable step) {
+        timer.begin(callTimeoutNs);
+        isWriting = true;
+        try {
+            step.run();
+        } catch (final RuntimeException | Error failure) {
+            abandonWrites();
+            throw failure;
+        } finally {
+            isWriting = false;
+        }
+    }
+
+    private void keep(final Receipt receipt) {
+        receiptLast = receipt;
     }
 
     /** Whether a blocking write is in progress. A listener that runs meanwhile must not offer another one. */
@@ -156,15 +227,19 @@ final class BlockingWriter {
     private void collect(final Consumer<Receipt> receipts) {
         final int workCount = poll();
         if (window.hasAnswer()) {
-            while (window.hasAnswer()) {
-                receipts.accept(takeReceipt());
-            }
+            takeReceipts(receipts);
             timer.begin(callTimeoutNs);
         } else if (timer.isOver()) {
-            throw timeOut(window.sequence());
+            throw timeOut();
         }
         if (window.size() > 0) {
             timer.idle(workCount);
+        }
+    }
+
+    private void takeReceipts(final Consumer<Receipt> receipts) {
+        while (window.hasAnswer()) {
+            receipts.accept(takeReceipt());
         }
     }
 
@@ -172,22 +247,31 @@ final class BlockingWriter {
         return writer.offer(gateway.portForOffer(writer), payload, 0, payload.capacity()) > 0;
     }
 
-    private long offer(final DirectBuffer buffer, final int offset, final int length, final boolean isDeletion) {
+    private void offer(final DirectBuffer buffer, final int offset, final int length, final Request request) {
         while (true) {
             checkNotStopped();
-            final SessionPort port = gateway.portForOffer(writer);
-            final long result = isDeletion ? writer.offerDeletion(port) : writer.offer(port, buffer, offset, length);
-            if (result > 0) {
-                return result;
+            final long result = tryOffer(buffer, offset, length, request);
+            if (result >= 0) {
+                return;
             }
             if (result == OfferCode.TOO_LARGE) {
-                throw WriterErrors.tooLarge(writer.grant(), length, gateway);
+                throw request instanceof Batch batch
+                        ? WriterErrors.tooLarge(writer.grant(), batch, gateway)
+                        : WriterErrors.tooLarge(writer.grant(), length, gateway);
             }
             if (timer.isOver()) {
                 throw WriterErrors.unsent("write", writer.grant(), gateway);
             }
             timer.idle(poll());
         }
+    }
+
+    private long tryOffer(final DirectBuffer buffer, final int offset, final int length, final Request request) {
+        final SessionPort port = gateway.portForOffer(writer);
+        if (request != null) {
+            return writer.offer(port, request);
+        }
+        return buffer == null ? writer.offerDeletion(port) : writer.offer(port, buffer, offset, length);
     }
 
     /** An exception from a listener ends the write as a timeout does: if it was sent, the writer must be reopened. */
@@ -222,18 +306,23 @@ final class BlockingWriter {
         }
     }
 
-    private FencegateException timeOut(final long sequence) {
-        return abandonWrites()
-                ? WriterErrors.unanswered(writer, sequence, gateway)
-                : WriterErrors.unsent("write", writer.grant(), gateway);
+    private FencegateException timeOut() {
+        final Request request = window.request();
+        if (!abandonWrites()) {
+            return WriterErrors.unsent(request instanceof Trim ? "trim" : "write", writer.grant(), gateway);
+        }
+        return request instanceof Trim trim
+                ? WriterErrors.unansweredTrim(writer.grant(), trim, gateway)
+                : WriterErrors.unanswered(writer, writer.life().doubtFirst(), gateway);
     }
 
     /** Empties the window. Returns whether a write was in flight, in which case the writer has stopped. */
     private boolean abandonWrites() {
-        while (window.unsent() > 0) {
-            writer.withdraw();
+        boolean isWithdrawn = true;
+        while (isWithdrawn) {
+            isWithdrawn = writer.withdraw();
         }
-        final boolean isInFlight = window.inFlight() > 0;
+        final boolean isInFlight = window.unsettled() > 0;
         if (isInFlight) {
             writer.giveUp();
         }
@@ -244,17 +333,24 @@ final class BlockingWriter {
     }
 
     private Receipt takeReceipt() {
-        final Receipt receipt =
-                new Receipt(window.sequence(), window.verdict(), window.generation(), window.position());
-        final WriteOutcome outcome = window.outcome();
-        window.remove();
-        if (outcome == WriteOutcome.ACCEPTED) {
-            return receipt;
+        try {
+            if (window.outcome() != WriteOutcome.ACCEPTED) {
+                throw failureOfOldest();
+            }
+            return Receipts.ofOldest(window);
+        } finally {
+            window.remove();
+        }
+    }
+
+    private FencegateException failureOfOldest() {
+        if (window.request() instanceof Trim) {
+            return WriterErrors.failureOfTrim(writer, gateway);
         }
         if (writer.life().stopReason() == null) {
-            throw WriterErrors.refusal(writer.grant(), receipt.verdict(), 0, 0, 0);
+            return WriterErrors.refusalOfOldest(writer);
         }
-        throw outcome == WriteOutcome.IN_DOUBT
+        return window.outcome() == WriteOutcome.IN_DOUBT
                 ? WriterErrors.doubtOrStopCause(writer, gateway)
                 : WriterErrors.stopCause(writer, gateway);
     }

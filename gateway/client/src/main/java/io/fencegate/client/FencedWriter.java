@@ -2,11 +2,16 @@ package io.fencegate.client;
 
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.gateway.Receipts;
 import io.fencegate.client.gateway.WriterErrors;
 import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.OfferCode;
 import io.fencegate.client.session.writer.Opened;
+import io.fencegate.client.session.writer.Request;
+import io.fencegate.client.session.writer.ResourceTail;
 import io.fencegate.client.session.writer.StopReason;
+import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
@@ -14,6 +19,7 @@ import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,6 +31,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * writes without allocating. After a lost session the writer reopens the resource with the same grant, checks the
  * gateway's state against earlier acknowledgements, and resends only the missing writes. It never writes a record twice
  * and never reacquires a lease. If it cannot continue, it stops with a {@link StopReason}.
+ *
+ * <p>Conditional writes, atomic batches, trims and {@link #nextOffset()} need a gateway that has offsets. Any other
+ * refuses them with {@code UNSUPPORTED}.
  *
  * <p>An acknowledged write survives a crash of the gateway process. It is guaranteed to survive power loss only if the
  * gateway runs with {@code journal.durability=disk}, which is not the default.
@@ -45,7 +54,7 @@ public final class FencedWriter implements AutoCloseable {
     /** Offer result: this writer is not open yet or has stopped. See {@link #state()}. */
     public static final long NOT_OPEN = OfferCode.NOT_OPEN;
 
-    /** Offer result: the payload is longer than {@link #payloadLengthMax()}. */
+    /** Offer result: a payload is longer than {@link #payloadLengthMax()}, or a batch exceeds its limits. */
     public static final long TOO_LARGE = OfferCode.TOO_LARGE;
 
     private final GatewayLink gateway;
@@ -55,6 +64,7 @@ public final class FencedWriter implements AutoCloseable {
     private final BlockingWriter blocking;
     private final LifecycleReporter lifecycle;
     private final ClientThread thread;
+    private final BatchPool batches = new BatchPool();
 
     /** Starts to open the grant's resource. */
     FencedWriter(final GatewayLink gateway, final Grant grant, final ClientConfig config) {
@@ -102,6 +112,88 @@ public final class FencedWriter implements AutoCloseable {
     }
 
     /**
+     * Queues a {@link #writeIfNext}, as {@link #offer} queues a write. A mismatch is reported to
+     * {@link WriteListener#onRefused}.
+     *
+     * @param nextOffset the offset that the record must get
+     * @param buffer the buffer containing the payload; reusable once this method returns
+     * @param offset the index of the first byte in the buffer
+     * @param length the length in bytes, 0 to {@link #payloadLengthMax()}
+     * @return what {@link #offer} returns
+     * @throws IllegalArgumentException if {@code nextOffset} is negative
+     */
+    public long offerIfNext(final long nextOffset, final DirectBuffer buffer, final int offset, final int length) {
+        final boolean isOutermost = thread.enter();
+        try {
+            final Batch batch = batches.borrow().ifNext(nextOffset);
+            batch.add(buffer, offset, length);
+            return offerRequest(batch);
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
+    /**
+     * Queues a {@link #writeAtomic}, as {@link #offer} queues a write. The batch counts as one pending write and has one
+     * outcome. Batches are copied to buffers of their own, which are reused, and up to 3 MiB of them may be pending.
+     *
+     * @param payloads one whole buffer per record; reusable once this method returns
+     * @return the sequence of the last record, or a negative result as from {@link #offer}
+     * @throws IllegalArgumentException if there is no record
+     */
+    public long offerAtomic(final List<? extends DirectBuffer> payloads) {
+        final boolean isOutermost = thread.enter();
+        try {
+            return offerRequest(batches.borrow().addAll(payloads));
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
+    /**
+     * Queues a {@link #writeAtomicIfNext}, as {@link #offerAtomic} queues a batch.
+     *
+     * @param nextOffset the offset that the first record must get
+     * @param payloads one whole buffer per record; reusable once this method returns
+     * @return the sequence of the last record, or a negative result as from {@link #offer}
+     * @throws IllegalArgumentException if there is no record, or {@code nextOffset} is negative
+     */
+    public long offerAtomicIfNext(final long nextOffset, final List<? extends DirectBuffer> payloads) {
+        final boolean isOutermost = thread.enter();
+        try {
+            return offerRequest(batches.borrow().ifNext(nextOffset).addAll(payloads));
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
+    /**
+     * Queues a {@link #trim}. It is sent once all earlier writes are accepted, and refused if one of them is. Later
+     * writes wait for its outcome, which {@link #poll} reports to {@link WriteListener#onTrimmed} or
+     * {@link WriteListener#onTrimFailed}.
+     *
+     * @param before the lowest offset that stays readable
+     * @return 0 if it was queued, or a negative result as from {@link #offer}
+     * @throws IllegalArgumentException if the offset is negative
+     */
+    public long offerTrim(final long before) {
+        final boolean isOutermost = thread.enter();
+        try {
+            return Math.min(0, offerRequest(new Trim(before)));
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
+    private long offerRequest(final Request request) {
+        final long result = blocking.isWriting() ? BACK_PRESSURED : writer.offer(gateway.portForOffer(writer), request);
+        if (result < 0 && request instanceof Batch batch) {
+            batches.recycle(batch);
+        }
+        return result;
+    }
+
+    /**
      * Runs one duty cycle and reports the outcomes of offered writes, each once and in order. Reporting does not
      * allocate.
      *
@@ -134,18 +226,38 @@ public final class FencedWriter implements AutoCloseable {
         return window.hasAnswer() ? workCount : workCount + lifecycle.reportStop(listener);
     }
 
+    private void reportTrim(final WriteListener listener, final Trim trim) {
+        final FencegateException failure =
+                window.outcome() == WriteOutcome.ACCEPTED ? null : WriterErrors.failureOfTrim(writer, gateway);
+        window.remove();
+        if (failure == null) {
+            listener.onTrimmed(trim.before());
+        } else {
+            listener.onTrimFailed(trim.before(), failure);
+        }
+    }
+
     private void reportOldest(final WriteListener listener) {
+        final Request request = window.request();
+        if (request instanceof Trim trim) {
+            reportTrim(listener, trim);
+            return;
+        }
         final long sequence = window.sequence();
         final Verdict verdict = window.verdict();
         final WriteOutcome outcome = window.outcome();
         final long generation = window.generation();
         final long position = window.position();
+        final long offset = window.offset();
         final long fenceToken = window.fenceToken();
         final long fenceClientId = window.fenceClientId();
         final long sequenceExpected = window.sequenceExpected();
         window.remove();
+        if (request instanceof Batch batch) {
+            batches.recycle(batch);
+        }
         switch (outcome) {
-            case ACCEPTED -> listener.onAccepted(sequence, verdict, generation, position);
+            case ACCEPTED -> listener.onAccepted(sequence, verdict, generation, position, offset);
             case REFUSED -> listener.onRefused(sequence, verdict, fenceToken, fenceClientId, sequenceExpected);
             case IN_DOUBT -> listener.onInDoubt(sequence, verdict, fenceToken, fenceClientId);
             case TIMED_OUT -> listener.onTimedOut(sequence);
@@ -159,7 +271,7 @@ public final class FencedWriter implements AutoCloseable {
      * reconnects and resends the record only if the gateway does not have it.
      *
      * @param payload the record's bytes
-     * @return the record's sequence and journal position
+     * @return the record's sequence, journal position and offset
      * @throws io.fencegate.client.error.StaleTokenException if the token is fenced; nothing was written
      * @throws io.fencegate.client.error.RefusedException if the gateway refuses for another reason; nothing was written
      * @throws io.fencegate.client.error.InDoubtException if the write got no response and the resource cannot be
@@ -182,12 +294,102 @@ public final class FencedWriter implements AutoCloseable {
      * @param buffer the buffer containing the payload; reusable once this method returns
      * @param offset the offset of the first byte
      * @param length the length in bytes, 0 to {@link #payloadLengthMax()}
-     * @return the record's sequence and journal position
+     * @return the record's sequence, journal position and offset
      */
     public Receipt write(final DirectBuffer buffer, final int offset, final int length) {
         thread.enterAlone();
         try {
-            return blocking.write(buffer, offset, length, false);
+            return blocking.write(buffer, offset, length);
+        } finally {
+            thread.exit(true);
+        }
+    }
+
+    /**
+     * Writes one record only if it gets the given offset, with the guarantees and exceptions of {@link #write(byte[])}.
+     * Offset 0 means that the resource has no record.
+     *
+     * @param nextOffset the offset that the record must get
+     * @param payload the record's bytes
+     * @return the record's sequence, journal position and offset
+     * @throws io.fencegate.client.error.OffsetMismatchException if the next offset is another; nothing was written
+     * @throws IllegalArgumentException if the offset is negative
+     */
+    public Receipt writeIfNext(final long nextOffset, final byte[] payload) {
+        return submit(Batch.of(List.of(payload)).ifNext(nextOffset));
+    }
+
+    /**
+     * Writes all of the records or none, with the guarantees and exceptions of {@link #write(byte[])}. After any fault,
+     * a reader sees the whole batch or nothing of it.
+     *
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total, each at most {@link #payloadLengthMax()}
+     * @return one receipt per record, in order
+     * @throws io.fencegate.client.error.RefusedException with {@code TOO_LARGE} beyond those limits; nothing was sent
+     * @throws IllegalArgumentException if there is no record
+     */
+    public List<Receipt> writeAtomic(final List<byte[]> payloads) {
+        return writeBatch(Batch.of(payloads));
+    }
+
+    /**
+     * Like {@link #writeAtomic}, but only if the first record gets the given offset.
+     *
+     * @param nextOffset the offset that the first record must get
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total, each at most {@link #payloadLengthMax()}
+     * @return one receipt per record, in order
+     * @throws io.fencegate.client.error.OffsetMismatchException if the next offset is another; nothing was written
+     * @throws IllegalArgumentException if there is no record, or the offset is negative
+     */
+    public List<Receipt> writeAtomicIfNext(final long nextOffset, final List<byte[]> payloads) {
+        return writeBatch(Batch.of(payloads).ifNext(nextOffset));
+    }
+
+    private List<Receipt> writeBatch(final Batch batch) {
+        return Receipts.ofBatch(submit(batch), batch.count());
+    }
+
+    /**
+     * Gives up the records before an offset, and marks the resource as kept: from now on retention removes only what
+     * its holders have trimmed. A trim before 0 only marks it, and one below an earlier trim changes nothing.
+     *
+     * <p>It needs the token and throws what {@link #write(byte[])} throws. After a timeout, {@link #reopen()} and repeat
+     * it.
+     *
+     * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
+     * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
+     * @throws IllegalArgumentException if the offset is negative
+     */
+    public void trim(final long before) {
+        submit(new Trim(before));
+    }
+
+    private Receipt submit(final Request request) {
+        thread.enterAlone();
+        try {
+            return blocking.submit(request);
+        } finally {
+            thread.exit(true);
+        }
+    }
+
+    /**
+     * Returns the offset after the last acknowledged record, whichever holder wrote it. Pending writes are not counted.
+     * It blocks only while no open has reported offsets, to ask the gateway again.
+     *
+     * @return the offset; 0 if the resource has no record
+     * @throws io.fencegate.client.error.RefusedException with {@code UNSUPPORTED} if the gateway has no offsets
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond within the call timeout
+     * @throws IllegalStateException if this writer is closed
+     */
+    public long nextOffset() {
+        checkNotClosed();
+        if (writer.offsetNext() >= 0) {
+            return writer.offsetNext();
+        }
+        thread.enterAlone();
+        try {
+            return blocking.awaitOffsets();
         } finally {
             thread.exit(true);
         }
@@ -195,16 +397,16 @@ public final class FencedWriter implements AutoCloseable {
 
     /**
      * Deletes the resource, with the guarantees and exceptions of {@link #write(byte[])}. A deletion is a record
-     * without a payload: reads find nothing after it, and a later write creates the resource again. Once no writer is
-     * open, the gateway may reclaim the resource's entry in its fence table. Earlier records stay in the journal until
-     * retention removes them.
+     * without a payload: reads find nothing after it, and a later write creates the resource again, at offset 0. Once
+     * no writer is open, the gateway may reclaim the resource's entry in its fence table. Earlier records stay in the
+     * journal until retention removes them.
      *
      * @return the deletion's sequence and journal position
      */
     public Receipt delete() {
         thread.enterAlone();
         try {
-            return blocking.write(null, 0, 0, true);
+            return blocking.delete();
         } finally {
             thread.exit(true);
         }
@@ -287,6 +489,39 @@ public final class FencedWriter implements AutoCloseable {
         thread.enterAlone();
         try {
             return new PendingRead(gateway, resource()).await();
+        } finally {
+            thread.exit(true);
+        }
+    }
+
+    /** Returns where the resource ended at the last open. It blocks and throws as {@link #nextOffset()} does. */
+    ResourceTail tail() {
+        nextOffset();
+        return writer.tail();
+    }
+
+    /** Returns the longest record of a batch, in bytes. */
+    int batchPayloadLengthMax() {
+        return gateway.batchPayloadLengthMax();
+    }
+
+    /** Pipelines a batch, such as a snapshot's chunk. Call {@link #awaitQueued()} before any other kind of write. */
+    void queue(final Batch batch) {
+        checkNotClosed();
+        thread.enterAlone();
+        try {
+            blocking.queue(batch);
+        } finally {
+            thread.exit(true);
+        }
+    }
+
+    /** Waits for the batches from {@link #queue}, and returns the receipt of the last accepted record, or null. */
+    Receipt awaitQueued() {
+        checkNotClosed();
+        thread.enterAlone();
+        try {
+            return blocking.awaitQueued();
         } finally {
             thread.exit(true);
         }

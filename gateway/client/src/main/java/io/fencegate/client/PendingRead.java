@@ -115,6 +115,13 @@ public final class PendingRead {
             throw new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, "detectedBy=client during=read");
         }
         final GatewayReply.RecordPlace found = reply.record();
-        return new LastRecord(resource, found.token(), found.sequence(), found.generation(), found.position(), payload);
+        return new LastRecord(
+                resource,
+                found.token(),
+                found.sequence(),
+                found.generation(),
+                found.position(),
+                payload,
+                reply.offset());
     }
 }

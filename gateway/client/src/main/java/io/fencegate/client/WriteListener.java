@@ -1,5 +1,6 @@
 package io.fencegate.client;
 
+import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.StopReason;
 import io.fencegate.core.grant.Verdict;
@@ -7,6 +8,9 @@ import io.fencegate.core.grant.Verdict;
 /**
  * Receives a writer's state changes and the outcomes of {@link FencedWriter#offer}. Each write is reported once, in
  * order, to one of {@link #onAccepted}, {@link #onRefused}, {@link #onInDoubt} and {@link #onTimedOut}.
+ *
+ * <p>An atomic batch is one write: it is reported once, with the sequence, position and offset of its last record. A
+ * trim is reported in its turn, to {@link #onTrimmed} or {@link #onTrimFailed}.
  *
  * <p>Callbacks run inside {@link FencedWriter#poll}. They may offer writes, but must not poll, open or close.
  */
@@ -22,6 +26,20 @@ public interface WriteListener {
     void onAccepted(long sequence, Verdict verdict, long generation, long position);
 
     /**
+     * Called when a write is acknowledged. Override it to get the offset; by default it calls the form without one.
+     *
+     * @param sequence the write's sequence under its token, starting at 1
+     * @param verdict {@code ACCEPTED}, or {@code DUPLICATE} if the response to an earlier attempt was lost
+     * @param generation the record's generation; 0 for a duplicate that is not the resource's last record
+     * @param position the record's journal position; 0 for a duplicate that is not the resource's last record
+     * @param offset the record's offset; -1 for a deletion, and from a gateway without offsets
+     */
+    default void onAccepted(
+            final long sequence, final Verdict verdict, final long generation, final long position, final long offset) {
+        onAccepted(sequence, verdict, generation, position);
+    }
+
+    /**
      * Called when a write is refused and nothing was written. Writes queued after it are refused too, and the next
      * offer reuses the first refused sequence.
      *
@@ -29,7 +47,8 @@ public interface WriteListener {
      * @param verdict the reason for the refusal
      * @param fenceToken the token that fences the caller, or 0 if none was reported
      * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
-     * @param sequenceExpected the sequence that the gateway expects, or 0 if not reported
+     * @param sequenceExpected the sequence that the gateway expects, or 0 if not reported; with
+     *     {@code OFFSET_MISMATCH}, the resource's next offset
      */
     void onRefused(long sequence, Verdict verdict, long fenceToken, long fenceClientId, long sequenceExpected);
 
@@ -53,6 +72,22 @@ public interface WriteListener {
      * @param sequence the write's sequence under its token, starting at 1
      */
     void onTimedOut(long sequence);
+
+    /**
+     * Called when a trim is acknowledged.
+     *
+     * @param before the offset that was passed to {@link FencedWriter#offerTrim}
+     */
+    default void onTrimmed(final long before) {}
+
+    /**
+     * Called when a trim is refused, is in doubt or has timed out. Writes queued after it go on unless the writer has
+     * stopped.
+     *
+     * @param before the offset that was passed to {@link FencedWriter#offerTrim}
+     * @param cause what {@link FencedWriter#trim} would throw
+     */
+    default void onTrimFailed(final long before, final FencegateException cause) {}
 
     /**
      * Called when the first open completes and the writer starts accepting offers.

@@ -6,6 +6,7 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.fencegate.codecs.GatewayStreams;
+import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.HelloDecoder;
 import io.fencegate.codecs.wire.IdentifyDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
@@ -201,9 +202,9 @@ final class ScriptedGateway implements Agent, AutoCloseable {
             return;
         }
         header.wrap(buffer, offset);
-        if (header.templateId() == IdentifyDecoder.TEMPLATE_ID) {
+        if (header.templateId() == IdentifyDecoder.TEMPLATE_ID || header.templateId() == WireTemplates.USE_OFFSETS) {
             // Refused as by the first release, which must not disturb any call.
-            session.requestRefused(0, IdentifyDecoder.TEMPLATE_ID, Verdict.MALFORMED);
+            session.requestRefused(0, header.templateId(), Verdict.MALFORMED);
             return;
         }
         final byte[] garbage = garbageBeforeNextAnswer.getAndSet(null);

@@ -7,9 +7,11 @@ import io.fencegate.client.connection.engine.LockWriter;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Tenure;
 import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.codecs.text.NameText;
 import io.fencegate.core.grant.Token;
 import java.lang.ref.Reference;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +27,9 @@ import java.util.function.Consumer;
  *
  * <p>Reads and writes are bounded by the connection's timeout. They ignore interrupts and preserve the flag. They throw
  * {@link IllegalStateException} after the lock is released, or if the connection has no gateway.
+ *
+ * <p>Conditional writes, atomic batches, trims and {@link #nextOffset()} need a gateway that has offsets. With any other
+ * they throw a {@link io.fencegate.client.error.RefusedException} with {@code UNSUPPORTED}.
  */
 public final class HeldLock implements AutoCloseable {
     /** Keeps the tenure from counting as abandoned. Null once this handle is closed. */
@@ -90,8 +95,74 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
+     * Appends a record only if it gets the given offset, with the guarantees and exceptions of {@link #write}. Offset 0
+     * means that the resource has no record.
+     *
+     * @param nextOffset the offset that the record must get
+     * @param payload the record
+     * @return the receipt
+     * @throws io.fencegate.client.error.OffsetMismatchException if the next offset is another; nothing was written
+     * @throws IllegalArgumentException if the offset is negative
+     */
+    public Receipt writeIfNext(final long nextOffset, final byte[] payload) {
+        return writes().write(Batch.of(List.of(payload)).ifNext(nextOffset));
+    }
+
+    /**
+     * Appends all of the records or none, with the guarantees and exceptions of {@link #write}. After any fault, a reader
+     * sees the whole batch or nothing of it.
+     *
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total
+     * @return one receipt per record, in order
+     * @throws io.fencegate.client.error.RefusedException with {@code TOO_LARGE} beyond those limits; nothing was sent
+     * @throws IllegalArgumentException if there is no record
+     */
+    public List<Receipt> writeAtomic(final List<byte[]> payloads) {
+        return writes().writeAtomic(Batch.of(payloads));
+    }
+
+    /**
+     * Like {@link #writeAtomic}, but only if the first record gets the given offset.
+     *
+     * @param nextOffset the offset that the first record must get
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total
+     * @return one receipt per record, in order
+     * @throws io.fencegate.client.error.OffsetMismatchException if the next offset is another; nothing was written
+     * @throws IllegalArgumentException if there is no record, or the offset is negative
+     */
+    public List<Receipt> writeAtomicIfNext(final long nextOffset, final List<byte[]> payloads) {
+        return writes().writeAtomic(Batch.of(payloads).ifNext(nextOffset));
+    }
+
+    /**
+     * Gives up the records before an offset, and marks the resource as kept: from now on retention removes only what
+     * its holders have trimmed. A trim before 0 only marks it, and one below an earlier trim changes nothing. It follows
+     * this holder's earlier writes, and throws what {@link #write} throws.
+     *
+     * @param before the lowest offset that stays readable, at most {@link #nextOffset()}
+     * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
+     * @throws io.fencegate.client.error.NotReachableException on a timeout; the trim is retried while the lock is held
+     * @throws IllegalArgumentException if the offset is negative
+     */
+    public void trim(final long before) {
+        writes().trim(before);
+    }
+
+    /**
+     * Returns the offset of the next record, once this holder's earlier writes have their outcome.
+     *
+     * @return the offset; 0 if the resource has no record
+     * @throws LockLostException if the lock is lost
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time
+     */
+    public long nextOffset() {
+        return writes().nextOffset();
+    }
+
+    /**
      * Deletes the resource, with the guarantees and exceptions of {@link #write}. Reads find nothing until the next
-     * write. After the release, the gateway may reclaim the resource's entry in its fence table.
+     * write, which gets offset 0. After the release, the gateway may reclaim the resource's entry in its fence
+     * table.
      *
      * @return the deletion's sequence and journal position
      */
@@ -112,6 +183,40 @@ public final class HeldLock implements AutoCloseable {
      */
     public CompletableFuture<Receipt> writeAsync(final byte[] payload) {
         return writes().writeAsync(payload);
+    }
+
+    /**
+     * Starts a {@link #writeIfNext}, as {@link #writeAsync} starts a write. A mismatch is a refusal like any other:
+     * later writes are rejected until {@link #flush()}.
+     *
+     * @param nextOffset the offset that the record must get
+     * @param payload the record, which is copied
+     * @return a future that always completes, as {@link #writeIfNext} would return or throw
+     */
+    public CompletableFuture<Receipt> writeIfNextAsync(final long nextOffset, final byte[] payload) {
+        return writes().writeAsync(Batch.of(List.of(payload)).ifNext(nextOffset));
+    }
+
+    /**
+     * Starts a {@link #writeAtomic}, as {@link #writeAsync} starts a write. A batch counts as one write, and the call
+     * blocks while 3 MiB of batches are unacknowledged.
+     *
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total, which are copied
+     * @return a future that always completes, as {@link #writeAtomic} would return or throw
+     */
+    public CompletableFuture<List<Receipt>> writeAtomicAsync(final List<byte[]> payloads) {
+        return writes().writeAtomicAsync(Batch.of(payloads));
+    }
+
+    /**
+     * Starts a {@link #writeAtomicIfNext}, as {@link #writeAtomicAsync} starts a batch.
+     *
+     * @param nextOffset the offset that the first record must get
+     * @param payloads 1 to 1,000 records of at most 1 MiB in total, which are copied
+     * @return a future that always completes, as {@link #writeAtomicIfNext} would return or throw
+     */
+    public CompletableFuture<List<Receipt>> writeAtomicIfNextAsync(final long nextOffset, final List<byte[]> payloads) {
+        return writes().writeAtomicAsync(Batch.of(payloads).ifNext(nextOffset));
     }
 
     /**

@@ -65,7 +65,19 @@ record Explanation(String problem, String advice) {
                         "List the gateways of all partitions in order, separated by semicolons.");
             case STORAGE_FULL -> new Explanation("The gateway's journal is out of space", "Free disk space and retry.");
             case TOO_LARGE ->
-                new Explanation("The payload exceeds the gateway's limit", "Split it into smaller records.");
+                new Explanation("The payload or the batch exceeds the gateway's limit", "Split it into smaller ones.");
+            case OFFSET_MISMATCH ->
+                new Explanation(
+                        "The offset does not match the resource's next offset",
+                        "Read the records up to the next offset, then decide again.");
+            case HISTORY_CHANGED ->
+                new Explanation(
+                        "The resource was deleted, or the gateway has lost records that were already read",
+                        "Discard the state that was built from them, and read again from the first offset.");
+            case UNSUPPORTED ->
+                new Explanation(
+                        "The gateway does not have offsets, which this call needs",
+                        "Upgrade the gateway; a replicated one has offsets once every member is upgraded and running.");
             case CORRUPT_PAYLOAD ->
                 new Explanation("A record failed its checksum", "If this recurs, run fencegate audit --verify.");
             case PAYLOAD_MISMATCH ->

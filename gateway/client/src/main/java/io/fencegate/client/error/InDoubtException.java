@@ -51,24 +51,71 @@ public final class InDoubtException extends FencegateException {
             final Verdict verdict,
             final long fenceToken,
             final long fenceClientId) {
-        super(
+        this(
                 new Explanation(
                         "Writes received no response and the retry was refused, so their outcome is unknown",
                         "Replay the resource or run fencegate audit to see which were accepted."),
-                "inDoubt=" + sequenceFirst + ".." + sequenceLast + " resource=" + resource + " token="
-                        + Token.describe(token) + " verdict=" + verdict
+                "inDoubt=" + sequenceFirst + ".." + sequenceLast,
+                new Attempt(resource, token, sequenceFirst, sequenceLast),
+                verdict,
+                fenceToken,
+                fenceClientId);
+    }
+
+    private InDoubtException(
+            final Explanation explanation,
+            final String subject,
+            final Attempt attempt,
+            final Verdict verdict,
+            final long fenceToken,
+            final long fenceClientId) {
+        super(
+                explanation,
+                subject + " resource=" + attempt.resource() + " token=" + Token.describe(attempt.token()) + " verdict="
+                        + verdict
                         + (fenceToken == 0
                                 ? ""
                                 : " fenceToken=" + Token.describe(fenceToken) + " fenceClientId="
                                         + HexFormat.of().toHexDigits(fenceClientId)),
                 null);
-        this.resource = resource;
-        this.token = token;
-        this.sequenceFirst = sequenceFirst;
-        this.sequenceLast = sequenceLast;
+        this.resource = attempt.resource();
+        this.token = attempt.token();
+        this.sequenceFirst = attempt.sequenceFirst();
+        this.sequenceLast = attempt.sequenceLast();
         this.verdict = verdict;
         this.fenceToken = fenceToken;
         this.fenceClientId = fenceClientId;
+    }
+
+    private record Attempt(String resource, long token, long sequenceFirst, long sequenceLast) {}
+
+    /**
+     * Creates the exception for a trim. A trim has no sequence, so both sequences are 0.
+     *
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param before the trim's offset
+     * @param verdict the reason for the refusal
+     * @param fenceToken the token that fences the caller, or 0 if none was reported
+     * @param fenceClientId the client ID of the fencing grant, or 0 if there is none
+     * @return the exception
+     */
+    public static InDoubtException ofTrim(
+            final String resource,
+            final long token,
+            final long before,
+            final Verdict verdict,
+            final long fenceToken,
+            final long fenceClientId) {
+        return new InDoubtException(
+                new Explanation(
+                        "A trim received no response and the retry was refused, so its outcome is unknown",
+                        "List the resource to see its first offset."),
+                "inDoubt=trim before=" + before,
+                new Attempt(resource, token, 0, 0),
+                verdict,
+                fenceToken,
+                fenceClientId);
     }
 
     /** {@return the resource name} */

@@ -104,12 +104,31 @@ public final class WriteUnansweredException extends NotReachableException {
      */
     public static WriteUnansweredException ofHeldLock(
             final String resource, final long token, final long sequence, final String extraDetails) {
+        return ofHeldLock(resource, token, sequence, sequence, extraDetails);
+    }
+
+    /**
+     * Creates the exception for a batch under a {@code HeldLock}, which retries the batch itself.
+     *
+     * @param resource the resource name
+     * @param token the fencing token
+     * @param sequence the sequence of the first record
+     * @param sequenceLast the sequence of the last record
+     * @param extraDetails appended to the details, such as the state of a replicated gateway's members
+     * @return the exception
+     */
+    public static WriteUnansweredException ofHeldLock(
+            final String resource,
+            final long token,
+            final long sequence,
+            final long sequenceLast,
+            final String extraDetails) {
         return new WriteUnansweredException(
                 "Do not repeat it: it is retried while the lock is held, and read() waits for the outcome.",
                 resource,
                 token,
                 sequence,
-                sequence,
+                sequenceLast,
                 extraDetails,
                 null);
     }

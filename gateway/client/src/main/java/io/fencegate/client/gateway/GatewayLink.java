@@ -69,6 +69,7 @@ public final class GatewayLink implements AutoCloseable {
     private long linkPolledNs;
     private long neededNs;
     private int payloadLengthMax;
+    private int batchPayloadLengthMax;
     private boolean isSessionRequested;
     private boolean isSessionMissed;
     private boolean isClosed;
@@ -331,6 +332,7 @@ public final class GatewayLink implements AutoCloseable {
     private void onWelcome() {
         session.inheritLossReason(lossReason);
         payloadLengthMax = session.payloadLengthMax();
+        batchPayloadLengthMax = session.batchPayloadLengthMax();
         helloRefusal = null;
         helloRetry.onAnswered();
         final GatewayIdentity found = session.identity();
@@ -418,6 +420,11 @@ public final class GatewayLink implements AutoCloseable {
         return Math.min(payloadLengthMax, WireLimits.PAYLOAD_LENGTH_MAX);
     }
 
+    /** Returns the longest payload of a record in a batch, in bytes, as of the last session. */
+    public int batchPayloadLengthMax() {
+        return Math.min(batchPayloadLengthMax, WireLimits.PAYLOAD_LENGTH_MAX);
+    }
+
     @Override
     public void close() {
         isClosed = true;
@@ -451,6 +458,11 @@ public final class GatewayLink implements AutoCloseable {
         @Override
         public int payloadLengthMax() {
             return payloadLengthMax;
+        }
+
+        @Override
+        public int batchPayloadLengthMax() {
+            return batchPayloadLengthMax;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.fencegate.client.gateway;
 
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Verdict;
 
 /**
@@ -11,8 +12,14 @@ import io.fencegate.core.grant.Verdict;
  * @param record the last record's identity and position, or null if none was found
  * @param payloadCrc the payload's CRC32C, as stored by the gateway
  * @param payload the record's bytes, or null if none was found
+ * @param offset the record's offset, or -1 if it is unknown
  */
-public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, byte[] payload) {
+public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, byte[] payload, long offset) {
+    /** Creates a reply without an offset. */
+    public GatewayReply(final Verdict verdict, final RecordPlace record, final int payloadCrc, final byte[] payload) {
+        this(verdict, record, payloadCrc, payload, WireLimits.NO_OFFSET);
+    }
+
     /**
      * A record's identity and position.
      *
@@ -27,7 +34,7 @@ public record GatewayReply(Verdict verdict, RecordPlace record, int payloadCrc, 
         return new GatewayReply(verdict, null, 0, null);
     }
 
-    static GatewayReply found(final RecordPlace record, final int payloadCrc, final byte[] payload) {
-        return new GatewayReply(Verdict.FOUND, record, payloadCrc, payload);
+    static GatewayReply found(final RecordPlace record, final long offset, final int payloadCrc, final byte[] payload) {
+        return new GatewayReply(Verdict.FOUND, record, payloadCrc, payload, offset);
     }
 }

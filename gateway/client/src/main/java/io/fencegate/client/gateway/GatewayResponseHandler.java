@@ -1,5 +1,6 @@
 package io.fencegate.client.gateway;
 
+import io.fencegate.client.session.writer.Opened;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
 
@@ -7,16 +8,8 @@ import org.agrona.DirectBuffer;
 interface GatewayResponseHandler {
     void onWelcome(long correlationId, long journalId, long generation, int payloadLengthMax, int responsesPendingMax);
 
-    void onOpened(
-            long correlationId,
-            int handle,
-            long token,
-            long sequenceLast,
-            int runningCrc,
-            long lastToken,
-            long lastSequence,
-            long lastGeneration,
-            long lastPosition);
+    /** {@code offsetBase} is {@code WriterSession.NO_OFFSETS} if the gateway reported none. */
+    void onOpened(long correlationId, Opened opened, long offsetBase);
 
     void onOpenRefused(long correlationId, Verdict verdict, long fenceToken, long fenceClientId, long proof);
 
@@ -31,12 +24,13 @@ interface GatewayResponseHandler {
             long fenceClientId,
             long sequenceExpected);
 
+    void onTrimmed(long correlationId, Verdict verdict, long fenceToken, long fenceClientId, long offsetNext);
+
+    /** {@code recordOffset} is -1 if the gateway reported none. The last three arguments locate the payload. */
     void onLastRecord(
             long correlationId,
-            long token,
-            long sequence,
-            long generation,
-            long position,
+            GatewayReply.RecordPlace record,
+            long recordOffset,
             int payloadCrc,
             DirectBuffer buffer,
             int offset,

@@ -1,9 +1,11 @@
 package io.fencegate.client.gateway;
 
 import io.aeron.Aeron;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.GatewayIdentity;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.SessionPort;
+import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.codecs.WireTemplates;
@@ -32,6 +34,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private static final long HELLO_CORRELATION_ID = 1;
 
     private final Long2ObjectHashMap<WriterSession> writerByOpen = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<WriterSession> writerByTrim = new Long2ObjectHashMap<>();
     private final WriterRoutes routes = new WriterRoutes();
     private final Deque<Close> closes = new ArrayDeque<>();
     private final long number;
@@ -40,6 +43,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private final GatewayConnection connection;
     private final boolean isMember;
     private RequestPublisher publisher;
+    private AppendPublisher appends;
     private GatewaySessionState state = GatewaySessionState.CONNECTING;
     private long correlationId = HELLO_CORRELATION_ID;
     private long readId;
@@ -51,6 +55,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private GatewayIdentity identity;
     private long responses;
     private boolean isIdentifyDue;
+    private boolean isUseOffsetsDue = true;
     private GatewayReply reply;
     private Verdict refusal;
     private String lossReason = "";
@@ -102,9 +107,10 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
         if (state != GatewaySessionState.LOST && connection.isEnded()) {
             lose("ended=answers");
-        } else if (state == GatewaySessionState.ACTIVE && isIdentifyDue) {
-            isIdentifyDue = !onOffered(publisher.identify(clientId, label));
-            return workCount + (isIdentifyDue ? 0 : 1);
+        } else if (state == GatewaySessionState.ACTIVE && isUseOffsetsDue) {
+            return workCount + sendPreamble();
+        } else if (state == GatewaySessionState.ACTIVE && appends.isIncomplete()) {
+            return workCount + (appends.resume() ? 1 : 0);
         } else if (state == GatewaySessionState.ACTIVE && !closes.isEmpty()) {
             flushCloses();
         } else if (state == GatewaySessionState.ACTIVE && realNs - sentNs > KEEP_ALIVE_INTERVAL_NS) {
@@ -129,6 +135,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     private boolean isAdded() {
         if (connection.isAdded()) {
             publisher = new RequestPublisher(connection.requests());
+            appends = new AppendPublisher(connection.requests(), this::onOffered);
         }
         return publisher != null;
     }
@@ -139,6 +146,13 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
         state = GatewaySessionState.GREETING;
         return 1;
+    }
+
+    /** Sends the messages that precede all requests. They get no response, except a refusal from an old gateway. */
+    private int sendPreamble() {
+        isIdentifyDue = isIdentifyDue && !onOffered(publisher.identify(clientId, label));
+        isUseOffsetsDue = isIdentifyDue || !onOffered(publisher.useOffsets());
+        return isUseOffsetsDue ? 0 : 1;
     }
 
     @Override
@@ -159,6 +173,27 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     @Override
+    public boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
+        if (!hasCapacity() || !appends.offer(handle, token, sequence, batch)) {
+            return false;
+        }
+        pending++;
+        return true;
+    }
+
+    @Override
+    public long offerTrim(final WriterSession writer, final int handle, final long sequence, final long before) {
+        final long token = writer.grant().token();
+        if (!hasCapacity() || !onOffered(publisher.trim(correlationId + 1, handle, token, sequence, before))) {
+            return 0;
+        }
+        pending++;
+        correlationId++;
+        writerByTrim.put(correlationId, writer);
+        return correlationId;
+    }
+
+    @Override
     public long offerOpen(final WriterSession writer) {
         if (!hasCapacity()
                 || !flushCloses()
@@ -174,9 +209,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
 
     /** Lets the gateway journal what a fenced writer was about to write. Returns false if that must be tried again. */
     private boolean describePendingWrite(final WriterSession writer) {
-        // An old gateway's refusals of this message and of Identify take two response slots.
-        final boolean isDue =
-                isPendingWriteSupported && writer.window().unsent() > 0 && pending + 2 < responsesPendingMax;
+        // An old gateway's refusals of this message and of the preamble take response slots.
+        final boolean isDue = isPendingWriteSupported
+                && writer.window().unsent() > 0
+                && !(writer.window().unsentRequest() instanceof Trim)
+                && pending + preambleSlots() + 1 < responsesPendingMax;
         return !isDue || onOffered(publisher.pendingWrite(writer.grant().token(), writer.window()));
     }
 
@@ -224,8 +261,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
     }
 
-    /** Returns whether none is left. An open must not overtake a close of the same fence. */
+    /** Returns whether none is left. An open must not overtake a close of the same fence, nor a close a batch. */
     private boolean flushCloses() {
+        if (appends.isIncomplete()) {
+            return false;
+        }
         while (!closes.isEmpty()
                 && onOffered(
                         publisher.close(closes.peek().handle(), closes.peek().token()))) {
@@ -246,9 +286,18 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
     }
 
     private boolean hasCapacity() {
-        // Until another response has come, an old gateway's refusal of Identify may occupy one response slot.
-        final int limit = hasServed() || label.isEmpty() ? responsesPendingMax : Math.max(1, responsesPendingMax - 1);
-        return state == GatewaySessionState.ACTIVE && !isIdentifyDue && pending < limit;
+        return state == GatewaySessionState.ACTIVE
+                && !isUseOffsetsDue
+                && !appends.isIncomplete()
+                && pending < Math.max(1, responsesPendingMax - preambleSlots());
+    }
+
+    /** Until another response has come, an old gateway's refusals of the preamble may occupy response slots. */
+    private int preambleSlots() {
+        if (hasServed()) {
+            return 0;
+        }
+        return label.isEmpty() ? 1 : 2;
     }
 
     private boolean onOffered(final long position) {
@@ -343,6 +392,11 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         return payloadLengthMax;
     }
 
+    @Override
+    public int batchPayloadLengthMax() {
+        return appends == null ? 0 : Math.min(payloadLengthMax, appends.payloadLengthMax());
+    }
+
     /** Sends {@code Goodbye} if the session is active, and closes both streams. */
     @Override
     public void close() {
@@ -371,16 +425,9 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
 
         @Override
-        public void onOpened(
-                final long id,
-                final int handle,
-                final long token,
-                final long sequenceLast,
-                final int runningCrc,
-                final long lastToken,
-                final long lastSequence,
-                final long lastGeneration,
-                final long lastPosition) {
+        public void onOpened(final long id, final Opened opened, final long offsetBase) {
+            final int handle = opened.handle();
+            final long token = opened.token();
             onResponse();
             final WriterSession writer = writerByOpen.remove(id);
             if (writer == null || writer.grant().token() != token) {
@@ -394,17 +441,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                     close(handle, token);
                 }
             }
-            writer.onOpened(
-                    id,
-                    new Opened(
-                            handle,
-                            token,
-                            sequenceLast,
-                            runningCrc,
-                            lastToken,
-                            lastSequence,
-                            lastGeneration,
-                            lastPosition));
+            writer.onOpened(id, opened, offsetBase);
         }
 
         @Override
@@ -455,12 +492,26 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
         }
 
         @Override
+        public void onTrimmed(
+                final long id,
+                final Verdict verdict,
+                final long fenceToken,
+                final long fenceClientId,
+                final long offsetNext) {
+            onResponse();
+            final WriterSession writer = writerByTrim.remove(id);
+            if (writer == null) {
+                lose("unexpected=Trimmed verdict=" + verdict);
+            } else {
+                writer.onTrimmed(id, verdict, fenceToken, fenceClientId, offsetNext);
+            }
+        }
+
+        @Override
         public void onLastRecord(
                 final long id,
-                final long token,
-                final long sequence,
-                final long generation,
-                final long position,
+                final GatewayReply.RecordPlace record,
+                final long recordOffset,
                 final int payloadCrc,
                 final DirectBuffer buffer,
                 final int offset,
@@ -469,8 +520,7 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
             if (id == readId) {
                 final byte[] payload = new byte[length];
                 buffer.getBytes(offset, payload);
-                reply = GatewayReply.found(
-                        new GatewayReply.RecordPlace(token, sequence, generation, position), payloadCrc, payload);
+                reply = GatewayReply.found(record, recordOffset, payloadCrc, payload);
             }
         }
 
@@ -485,7 +535,9 @@ public final class GatewaySession implements SessionPort, AutoCloseable {
                 isCloseSupported = false;
                 return;
             }
-            if (templateId == IdentifyEncoder.TEMPLATE_ID || templateId == WireTemplates.PIN) {
+            if (templateId == IdentifyEncoder.TEMPLATE_ID
+                    || templateId == WireTemplates.PIN
+                    || templateId == WireTemplates.USE_OFFSETS) {
                 // Earlier releases do not know these, which are not counted as pending.
                 return;
             }

@@ -2,9 +2,11 @@ package io.fencegate.client.gateway;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.BufferClaim;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.codecs.wire.CloseEncoder;
 import io.fencegate.codecs.wire.GoodbyeEncoder;
 import io.fencegate.codecs.wire.HelloEncoder;
@@ -16,6 +18,8 @@ import io.fencegate.codecs.wire.PayloadEncodingEncoder;
 import io.fencegate.codecs.wire.PendingWriteEncoder;
 import io.fencegate.codecs.wire.PinEncoder;
 import io.fencegate.codecs.wire.ReadEncoder;
+import io.fencegate.codecs.wire.TrimEncoder;
+import io.fencegate.codecs.wire.UseOffsetsEncoder;
 import io.fencegate.codecs.wire.WriteEncoder;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.ResourceName;
@@ -44,6 +48,9 @@ final class RequestPublisher {
     private final ReadEncoder read = new ReadEncoder();
     private final CloseEncoder close = new CloseEncoder();
     private final PinEncoder pin = new PinEncoder();
+    private final UseOffsetsEncoder useOffsets = new UseOffsetsEncoder();
+    private final TrimEncoder trim = new TrimEncoder();
+    private final AppendRecords records = new AppendRecords();
     private final BufferClaim claim = new BufferClaim();
     private final PendingWriteEncoder pendingWrite = new PendingWriteEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
@@ -72,6 +79,11 @@ final class RequestPublisher {
         return offer(identify.encodedLength());
     }
 
+    long useOffsets() {
+        useOffsets.wrapAndApplyHeader(buffer, 0, header);
+        return offer(useOffsets.encodedLength());
+    }
+
     long open(final long correlationId, final Grant grant) {
         final int nameLength = ResourceName.encode(grant.resource(), name, 0);
         open.wrapAndApplyHeader(buffer, 0, header)
@@ -83,14 +95,27 @@ final class RequestPublisher {
         return offer(open.encodedLength());
     }
 
+    /** Describes the oldest unsent write, or the first record if that is a batch. */
     long pendingWrite(final long token, final WriteWindow window) {
-        pendingWrite
-                .wrapAndApplyHeader(buffer, 0, header)
-                .token(token)
-                .sequence(window.unsentSequence())
-                .payloadLength(window.unsentLength())
-                .payloadCrc(Integer.toUnsignedLong(window.unsentCrc()));
+        pendingWrite.wrapAndApplyHeader(buffer, 0, header).token(token).sequence(window.unsentSequence());
+        if (window.unsentRequest() instanceof Batch batch) {
+            records.wrap(batch.packed(), 0, batch.packedLength());
+            records.next();
+            pendingWrite.payloadLength(records.payloadLength()).payloadCrc(Integer.toUnsignedLong(records.payloadCrc()));
+        } else {
+            pendingWrite.payloadLength(window.unsentLength()).payloadCrc(Integer.toUnsignedLong(window.unsentCrc()));
+        }
         return offer(pendingWrite.encodedLength());
+    }
+
+    long trim(final long correlationId, final int handle, final long token, final long sequence, final long before) {
+        trim.wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .token(token)
+                .sequence(sequence)
+                .offsetBefore(before)
+                .handle(handle);
+        return offer(trim.encodedLength());
     }
 
     long close(final int handle, final long token) {

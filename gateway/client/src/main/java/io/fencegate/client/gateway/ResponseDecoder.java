@@ -2,13 +2,19 @@ package io.fencegate.client.gateway;
 
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.fencegate.client.session.writer.Opened;
+import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
 import io.fencegate.codecs.wire.LastRecordDecoder;
+import io.fencegate.codecs.wire.LastRecordWithOffsetDecoder;
 import io.fencegate.codecs.wire.MessageHeaderDecoder;
 import io.fencegate.codecs.wire.OpenRefusedDecoder;
 import io.fencegate.codecs.wire.OpenedDecoder;
+import io.fencegate.codecs.wire.OpenedWithOffsetsDecoder;
 import io.fencegate.codecs.wire.PayloadEncodingDecoder;
 import io.fencegate.codecs.wire.RequestRefusedDecoder;
+import io.fencegate.codecs.wire.TrimmedDecoder;
 import io.fencegate.codecs.wire.WelcomeDecoder;
 import io.fencegate.codecs.wire.WriteAcceptedDecoder;
 import io.fencegate.codecs.wire.WriteRefusedDecoder;
@@ -24,10 +30,13 @@ final class ResponseDecoder implements FragmentHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final OpenedDecoder opened = new OpenedDecoder();
+    private final OpenedWithOffsetsDecoder openedWithOffsets = new OpenedWithOffsetsDecoder();
     private final OpenRefusedDecoder openRefused = new OpenRefusedDecoder();
 
     private final WriteRefusedDecoder refused = new WriteRefusedDecoder();
     private final LastRecordDecoder lastRecord = new LastRecordDecoder();
+    private final LastRecordWithOffsetDecoder lastRecordWithOffset = new LastRecordWithOffsetDecoder();
+    private final TrimmedDecoder trimmed = new TrimmedDecoder();
     private final RequestRefusedDecoder requestRefused = new RequestRefusedDecoder();
     private final GatewayResponseHandler handler;
 
@@ -70,10 +79,16 @@ final class ResponseDecoder implements FragmentHandler {
                 return onWelcome(buffer, body);
             case OpenedDecoder.TEMPLATE_ID:
                 return onOpened(buffer, body);
+            case OpenedWithOffsetsDecoder.TEMPLATE_ID:
+                return onOpenedWithOffsets(buffer, body);
             case OpenRefusedDecoder.TEMPLATE_ID:
                 return onOpenRefused(buffer, body);
             case LastRecordDecoder.TEMPLATE_ID:
                 return onLastRecord(buffer, body, bodyLength);
+            case LastRecordWithOffsetDecoder.TEMPLATE_ID:
+                return onLastRecordWithOffset(buffer, body, bodyLength);
+            case TrimmedDecoder.TEMPLATE_ID:
+                return onTrimmed(buffer, body);
             case RequestRefusedDecoder.TEMPLATE_ID:
                 return onRequestRefused(buffer, body);
             default:
@@ -144,8 +159,7 @@ final class ResponseDecoder implements FragmentHandler {
             return false;
         }
         opened.wrap(buffer, body, header.blockLength(), header.version());
-        handler.onOpened(
-                opened.correlationId(),
+        final Opened found = new Opened(
                 opened.handle(),
                 opened.token(),
                 opened.sequenceLast(),
@@ -154,6 +168,28 @@ final class ResponseDecoder implements FragmentHandler {
                 opened.lastSequence(),
                 opened.lastGeneration(),
                 opened.lastPosition());
+        handler.onOpened(opened.correlationId(), found, WriterSession.NO_OFFSETS);
+        return true;
+    }
+
+    private boolean onOpenedWithOffsets(final DirectBuffer buffer, final int body) {
+        if (isShorterThan(OpenedWithOffsetsDecoder.BLOCK_LENGTH)) {
+            return false;
+        }
+        openedWithOffsets.wrap(buffer, body, header.blockLength(), header.version());
+        if (openedWithOffsets.offsetBase() + openedWithOffsets.sequenceLast() < 0) {
+            return false;
+        }
+        final Opened found = new Opened(
+                openedWithOffsets.handle(),
+                openedWithOffsets.token(),
+                openedWithOffsets.sequenceLast(),
+                (int) openedWithOffsets.runningCrc(),
+                openedWithOffsets.lastToken(),
+                openedWithOffsets.lastSequence(),
+                openedWithOffsets.lastGeneration(),
+                openedWithOffsets.lastPosition());
+        handler.onOpened(openedWithOffsets.correlationId(), found, openedWithOffsets.offsetBase());
         return true;
     }
 
@@ -176,25 +212,60 @@ final class ResponseDecoder implements FragmentHandler {
     }
 
     private boolean onLastRecord(final DirectBuffer buffer, final int body, final int bodyLength) {
-        final int lengthFieldEnd = header.blockLength() + PayloadEncodingDecoder.varDataEncodingOffset();
-        if (isShorterThan(LastRecordDecoder.BLOCK_LENGTH) || lengthFieldEnd > bodyLength) {
+        if (isShorterThan(LastRecordDecoder.BLOCK_LENGTH) || !hasWholePayload(buffer, body, bodyLength)) {
             return false;
         }
-        lastRecord.wrap(buffer, body, header.blockLength(), header.version());
-        final int payloadLength = lastRecord.payloadLength();
-        if (payloadLength < 0 || payloadLength > bodyLength - lengthFieldEnd) {
-            return false;
-        }
+        final LastRecordDecoder last = lastRecord.wrap(buffer, body, header.blockLength(), header.version());
         handler.onLastRecord(
-                lastRecord.correlationId(),
-                lastRecord.token(),
-                lastRecord.sequence(),
-                lastRecord.generation(),
-                lastRecord.position(),
-                (int) lastRecord.payloadCrc(),
+                last.correlationId(),
+                new GatewayReply.RecordPlace(last.token(), last.sequence(), last.generation(), last.position()),
+                WireLimits.NO_OFFSET,
+                (int) last.payloadCrc(),
                 buffer,
-                body + lengthFieldEnd,
-                payloadLength);
+                body + payloadStart(),
+                last.payloadLength());
+        return true;
+    }
+
+    private boolean onLastRecordWithOffset(final DirectBuffer buffer, final int body, final int bodyLength) {
+        if (isShorterThan(LastRecordWithOffsetDecoder.BLOCK_LENGTH) || !hasWholePayload(buffer, body, bodyLength)) {
+            return false;
+        }
+        final LastRecordWithOffsetDecoder last = lastRecordWithOffset.wrap(buffer, body, header.blockLength(), header.version());
+        handler.onLastRecord(
+                last.correlationId(),
+                new GatewayReply.RecordPlace(last.token(), last.sequence(), last.generation(), last.position()),
+                last.recordOffset(),
+                (int) last.payloadCrc(),
+                buffer,
+                body + payloadStart(),
+                last.payloadLength());
+        return true;
+    }
+
+    private boolean hasWholePayload(final DirectBuffer buffer, final int body, final int bodyLength) {
+        if (payloadStart() > bodyLength) {
+            return false;
+        }
+        final int payloadLength = buffer.getInt(body + header.blockLength(), PayloadEncodingDecoder.BYTE_ORDER);
+        return payloadLength >= 0 && payloadLength <= bodyLength - payloadStart();
+    }
+
+    private int payloadStart() {
+        return header.blockLength() + PayloadEncodingDecoder.varDataEncodingOffset();
+    }
+
+    private boolean onTrimmed(final DirectBuffer buffer, final int body) {
+        if (isShorterThan(TrimmedDecoder.BLOCK_LENGTH)) {
+            return false;
+        }
+        trimmed.wrap(buffer, body, header.blockLength(), header.version());
+        final Verdict verdict = Verdict.ofCode(trimmed.verdict());
+        if (verdict == null || verdict.isSuccess() && verdict != Verdict.ACCEPTED) {
+            return false;
+        }
+        handler.onTrimmed(
+                trimmed.correlationId(), verdict, trimmed.fenceToken(), trimmed.fenceClientId(), trimmed.offsetNext());
         return true;
     }
 

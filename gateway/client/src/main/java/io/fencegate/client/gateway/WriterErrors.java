@@ -6,12 +6,19 @@ import io.fencegate.client.error.ForeignWritesException;
 import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.NotOwnerException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.error.WrongIssuerException;
+import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.Request;
+import io.fencegate.client.session.writer.Trim;
+import io.fencegate.client.session.writer.WriteOutcome;
+import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterLife;
 import io.fencegate.client.session.writer.WriterSession;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 
@@ -91,6 +98,74 @@ public final class WriterErrors {
                 grant.resource(),
                 grant.token(),
                 "length=" + length + " payloadLengthMax=" + gateway.payloadLengthMax());
+    }
+
+    public static FencegateException tooLarge(final Grant grant, final Batch batch, final GatewayLink gateway) {
+        return new RefusedException(
+                Verdict.TOO_LARGE, grant.resource(), grant.token(), batch.excess(gateway.batchPayloadLengthMax()));
+    }
+
+    /** Returns the failure of a call that needs offsets at a gateway that has none. */
+    public static FencegateException unsupported(final Grant grant) {
+        return refusal(grant, Verdict.UNSUPPORTED, 0, 0, 0);
+    }
+
+    /** Returns a timeout of a trim that may have been sent. */
+    public static FencegateException unansweredTrim(final Grant grant, final Trim trim, final GatewayLink gateway) {
+        return new NotReachableException(
+                "A trim received no response and may have been accepted: unanswered=trim resource=" + grant.resource()
+                        + " before=" + trim.before() + gateway.noLeaderReport() + ". It is safe to repeat it.",
+                gateway.lastError());
+    }
+
+    /** Returns the refusal of the oldest write of a writer that it did not stop. */
+    public static FencegateException refusalOfOldest(final WriterSession writer) {
+        final WriteWindow window = writer.window();
+        final Grant grant = writer.grant();
+        if (window.verdict() != Verdict.OFFSET_MISMATCH) {
+            return refusal(grant, window.verdict(), 0, 0, 0);
+        }
+        final Request request = window.request();
+        final long requested = request instanceof Batch batch ? batch.offsetExpected() : WireLimits.NO_OFFSET;
+        return new OffsetMismatchException(
+                grant.resource(),
+                grant.token(),
+                request instanceof Trim trim ? trim.before() : requested,
+                window.sequenceExpected());
+    }
+
+    /** Returns the failure of the oldest write if it is in doubt, as one exception for all records of a batch. */
+    public static FencegateException doubtOfOldest(final WriterSession writer, final GatewayLink gateway) {
+        final WriteWindow window = writer.window();
+        final Verdict verdict = window.verdict();
+        if (verdict == null || verdict.isSuccess()) {
+            return stopCause(writer, gateway);
+        }
+        final Grant grant = writer.grant();
+        if (window.request() instanceof Trim trim) {
+            return InDoubtException.ofTrim(
+                    grant.resource(), grant.token(), trim.before(), verdict, window.fenceToken(), window.fenceClientId());
+        }
+        return new InDoubtException(
+                grant.resource(),
+                grant.token(),
+                window.sequence() - (window.request() == null ? 0 : window.request().count() - 1),
+                window.sequence(),
+                verdict,
+                window.fenceToken(),
+                window.fenceClientId());
+    }
+
+    /** Returns the failure of the oldest entry, which is a trim that was not accepted. */
+    public static FencegateException failureOfTrim(final WriterSession writer, final GatewayLink gateway) {
+        final WriteWindow window = writer.window();
+        if (window.outcome() == WriteOutcome.TIMED_OUT) {
+            return unansweredTrim(writer.grant(), (Trim) window.request(), gateway);
+        }
+        if (window.outcome() == WriteOutcome.IN_DOUBT) {
+            return doubtOfOldest(writer, gateway);
+        }
+        return writer.life().stopReason() == null ? refusalOfOldest(writer) : stopCause(writer, gateway);
     }
 
     public static FencegateException refusal(

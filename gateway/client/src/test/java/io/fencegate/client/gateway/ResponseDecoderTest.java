@@ -3,6 +3,8 @@ package io.fencegate.client.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fencegate.client.session.writer.Opened;
+import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.codecs.wire.LastRecordEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenRefusedEncoder;
@@ -207,19 +209,22 @@ class ResponseDecoderTest {
         }
 
         @Override
-        public void onOpened(
+        public void onOpened(final long id, final Opened found, final long offsetBase) {
+            told.add("opened " + id + " handle=" + found.handle() + " token=" + found.token() + " S="
+                    + found.sequenceLast() + " crc=" + found.runningCrc() + " last=" + found.lastToken() + "/"
+                    + found.lastSequence() + "/" + found.lastGeneration() + "/" + found.lastPosition()
+                    + (offsetBase == WriterSession.NO_OFFSETS ? "" : " base=" + offsetBase));
+        }
+
+        @Override
+        public void onTrimmed(
                 final long id,
-                final int handle,
-                final long token,
-                final long sequenceLast,
-                final int runningCrc,
-                final long lastToken,
-                final long lastSequence,
-                final long lastGeneration,
-                final long lastPosition) {
-            told.add("opened " + id + " handle=" + handle + " token=" + token + " S=" + sequenceLast + " crc="
-                    + runningCrc + " last=" + lastToken + "/" + lastSequence + "/" + lastGeneration + "/"
-                    + lastPosition);
+                final Verdict verdict,
+                final long fenceToken,
+                final long fenceClientId,
+                final long offsetNext) {
+            told.add("trimmed " + id + " " + verdict + " fence=" + fenceToken + " client=" + fenceClientId + " next="
+                    + offsetNext);
         }
 
         @Override
@@ -261,17 +266,16 @@ class ResponseDecoderTest {
         @Override
         public void onLastRecord(
                 final long id,
-                final long token,
-                final long sequence,
-                final long generation,
-                final long position,
+                final GatewayReply.RecordPlace record,
+                final long recordOffset,
                 final int payloadCrc,
                 final DirectBuffer payload,
                 final int offset,
                 final int length) {
             payload.boundsCheck(offset, length);
-            told.add("record " + id + " " + token + "/" + sequence + "/" + generation + "/" + position + " crc="
-                    + payloadCrc + " length=" + length);
+            told.add("record " + id + " " + record.token() + "/" + record.sequence() + "/" + record.generation() + "/"
+                    + record.position() + " crc=" + payloadCrc + " length=" + length
+                    + (recordOffset < 0 ? "" : " offset=" + recordOffset));
         }
 
         @Override

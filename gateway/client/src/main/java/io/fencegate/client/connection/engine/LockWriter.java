@@ -2,25 +2,31 @@ package io.fencegate.client.connection.engine;
 
 import io.fencegate.client.Receipt;
 import io.fencegate.client.error.FencegateException;
-import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.LockLostException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.WriteUnansweredException;
 import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.gateway.Receipts;
 import io.fencegate.client.gateway.WriterErrors;
+import io.fencegate.client.session.writer.Batch;
 import io.fencegate.client.session.writer.OfferCode;
+import io.fencegate.client.session.writer.Request;
+import io.fencegate.client.session.writer.ResourceTail;
 import io.fencegate.client.session.writer.SessionPort;
+import io.fencegate.client.session.writer.Trim;
 import io.fencegate.client.session.writer.WriteOutcome;
 import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.core.grant.Grant;
-import io.fencegate.core.grant.Verdict;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -51,7 +57,7 @@ public final class LockWriter {
     /** The number of the application's futures that are not complete. Null before the first. */
     private AtomicInteger uncompleted;
 
-    private volatile CompletableFuture<Receipt> lastFuture;
+    private volatile CompletableFuture<?> lastFuture;
     private FencegateException unreported;
 
     /** How many of the window's oldest writes have been reported as timed out. */
@@ -61,14 +67,21 @@ public final class LockWriter {
     private boolean isStopReported;
 
     /** A write's result, attached to its entry in the window. Only library code waits on it. */
-    private static final class Write extends CompletableFuture<Receipt> {
+    private static final class Write<T> extends CompletableFuture<T> {
+        private final Function<Receipt, T> result;
+
         /** The application's future, or null for a blocking write. */
-        private final CompletableFuture<Receipt> future;
+        private final CompletableFuture<T> future;
+
+        /** A {@link Request}; or a payload, until it is copied; or null for a deletion. */
+        private Object content;
 
         private long sequence;
         private long offeredNs;
 
-        Write(final CompletableFuture<Receipt> future) {
+        Write(final Object content, final Function<Receipt, T> result, final CompletableFuture<T> future) {
+            this.content = content;
+            this.result = result;
             this.future = future;
         }
     }
@@ -83,31 +96,112 @@ public final class LockWriter {
     }
 
     public Receipt write(final byte[] payload) {
-        return loop.drive(offer(Objects.requireNonNull(payload, "payload"), false, null), this);
+        return call(Objects.requireNonNull(payload, "payload"), Function.identity());
     }
 
     public Receipt delete() {
-        return loop.drive(offer(null, true, null), this);
+        return call(null, Function.identity());
+    }
+
+    /** Writes a batch, and returns the receipt of its last record. */
+    public Receipt write(final Batch batch) {
+        return call(batch, Function.identity());
+    }
+
+    /** Writes a batch, and returns the receipts of all its records. */
+    public List<Receipt> writeAtomic(final Batch batch) {
+        return call(batch, last -> Receipts.ofBatch(last, batch.count()));
+    }
+
+    public void trim(final long before) {
+        call(new Trim(before), Function.identity());
     }
 
     public CompletableFuture<Receipt> writeAsync(final byte[] payload) {
-        final CompletableFuture<Receipt> future = new CompletableFuture<>();
-        offer(Objects.requireNonNull(payload, "payload"), false, future);
+        return start(Objects.requireNonNull(payload, "payload"), Function.identity());
+    }
+
+    /**
+     * Starts to write a batch. One with {@link RecordFlags}, which is a snapshot's chunk, first throws the failure of any
+     * earlier asynchronous write as {@link #flush()} does, so that no chunk follows one that failed or timed out.
+     */
+    public CompletableFuture<Receipt> writeAsync(final Batch batch) {
+        return start(batch, Function.identity());
+    }
+
+    public CompletableFuture<List<Receipt>> writeAtomicAsync(final Batch batch) {
+        return start(batch, last -> Receipts.ofBatch(last, batch.count()));
+    }
+
+    private <T> T call(final Object content, final Function<Receipt, T> result) {
+        return loop.drive(offer(new Write<>(content, result, null)), this);
+    }
+
+    private <T> CompletableFuture<T> start(final Object content, final Function<Receipt, T> result) {
+        final CompletableFuture<T> future = offer(new Write<>(content, result, new CompletableFuture<>())).future;
         loop.wake();
         return future;
+    }
+
+    /** Returns the longest record of a batch, in bytes. */
+    public int batchPayloadLengthMax() {
+        return loop.locked(gateway, GatewayLink::batchPayloadLengthMax);
+    }
+
+    /** Waits for earlier writes, and returns the offset of the next record. */
+    public long nextOffset() {
+        awaitSettled();
+        return withOffsets(WriterSession::offsetNext);
+    }
+
+    /** Returns where the resource ended at the last open. */
+    public ResourceTail tail() {
+        return withOffsets(WriterSession::tail);
+    }
+
+    /** If the gateway has reported no offsets, this opens again to see whether that has changed. */
+    private <T> T withOffsets(final Function<WriterSession, T> query) {
+        loop.update(() -> {
+            tenure.checkHeld();
+            session.askForOffsets();
+        });
+        final long startNs = System.nanoTime();
+        while (true) {
+            final T value = loop.locked(query, this::queryOffsets);
+            if (value != null) {
+                return value;
+            }
+            checkTime(startNs);
+            pause(startNs);
+        }
+    }
+
+    /** Returns null while an open may still bring offsets. */
+    private <T> T queryOffsets(final Function<WriterSession, T> query) {
+        poll();
+        tenure.checkHeld();
+        if (session.offsetNext() >= 0) {
+            return query.apply(session);
+        }
+        if (session.life().state() == WriterState.OPEN) {
+            throw WriterErrors.unsupported(session.grant());
+        }
+        return null;
     }
 
     /** Waits for earlier writes, and throws the first asynchronous failure since the last flush. */
     public void flush() {
         awaitPending();
-        loop.update(() -> {
-            final FencegateException failure = unreported;
-            unreported = null;
-            hasGap = false;
-            if (failure != null) {
-                throw failure;
-            }
-        });
+        loop.update(this::throwUnreported);
+    }
+
+    private void throwUnreported() {
+        final FencegateException failure = unreported;
+        unreported = null;
+        hasGap = false;
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Waits until the gateway has responded to earlier writes, including those that timed out. */
@@ -123,8 +217,8 @@ public final class LockWriter {
 
     /** Called without the mutex. */
     void awaitPending() {
-        final CompletableFuture<Receipt> future = lastFuture;
-        final Write last = loop.locked(this, writer -> writer.hasPending() ? writer.newest() : null);
+        final CompletableFuture<?> future = lastFuture;
+        final Write<?> last = loop.locked(this, writer -> writer.hasPending() ? writer.newest() : null);
         if (last != null) {
             last.exceptionally(failure -> null).join();
         }
@@ -135,10 +229,9 @@ public final class LockWriter {
         }
     }
 
-    private Write offer(final byte[] payload, final boolean isDeletion, final CompletableFuture<Receipt> future) {
-        final Write write = new Write(future);
+    private <T> Write<T> offer(final Write<T> write) {
         final long startNs = System.nanoTime();
-        while (!loop.locked(() -> tryOffer(payload, isDeletion, write))) {
+        while (!loop.locked(this, write, LockWriter::tryOffer)) {
             checkTime(startNs);
             pause(startNs);
         }
@@ -146,12 +239,15 @@ public final class LockWriter {
     }
 
     /** Returns false on back pressure. */
-    private boolean tryOffer(final byte[] payload, final boolean isDeletion, final Write write) {
+    private boolean tryOffer(final Write<?> write) {
         // An offer after an unseen refusal would reuse its sequence.
         if (session.window().size() > 0) {
             poll();
         }
         tenure.checkHeld();
+        if (write.content instanceof Batch batch && batch.flags() != RecordFlags.NONE) {
+            throwUnreported();
+        }
         if (hasGap) {
             throw new IllegalStateException(
                     "An earlier asynchronous write to " + resource()
@@ -161,13 +257,16 @@ public final class LockWriter {
         if (write.future != null && uncompleted().get() >= UNCOMPLETED_MAX) {
             return false;
         }
-        write.sequence = send(payload, isDeletion);
+        write.sequence = send(write.content);
         if (write.sequence == OfferCode.TOO_LARGE) {
-            throw WriterErrors.tooLarge(session.grant(), payload.length, gateway);
+            throw write.content instanceof Batch batch
+                    ? WriterErrors.tooLarge(session.grant(), batch, gateway)
+                    : WriterErrors.tooLarge(session.grant(), ((byte[]) write.content).length, gateway);
         }
-        if (write.sequence <= 0) {
+        if (write.sequence < 0) {
             return false;
         }
+        write.content = write.content instanceof Request ? write.content : null;
         write.offeredNs = System.nanoTime();
         session.window().attach(write);
         if (write.future != null) {
@@ -178,16 +277,16 @@ public final class LockWriter {
         return true;
     }
 
-    private long send(final byte[] payload, final boolean isDeletion) {
+    private long send(final Object content) {
         final UnsafeBuffer view = loop.payloadView();
         final boolean isOutermost = gateway.thread().enter();
         try {
             final SessionPort port = gateway.portForOffer(session);
-            if (isDeletion) {
-                return session.offerDeletion(port);
+            if (content instanceof byte[] payload) {
+                view.wrap(payload);
+                return session.offer(port, view, 0, payload.length);
             }
-            view.wrap(payload);
-            return session.offer(port, view, 0, payload.length);
+            return content == null ? session.offerDeletion(port) : session.offer(port, (Request) content);
         } finally {
             view.wrap(ArrayUtil.EMPTY_BYTE_ARRAY);
             gateway.thread().exit(isOutermost);
@@ -289,9 +388,7 @@ public final class LockWriter {
             if (timedOut > 0) {
                 timedOut--;
             } else if (window.outcome() == WriteOutcome.ACCEPTED) {
-                final Receipt receipt =
-                        new Receipt(window.sequence(), window.verdict(), window.generation(), window.position());
-                complete(oldestPending(), receipt, null);
+                complete(oldestPending(), Receipts.ofOldest(window), null);
             } else {
                 complete(oldestPending(), null, failureOfOldest(window));
             }
@@ -305,28 +402,22 @@ public final class LockWriter {
     }
 
     private FencegateException failureOfOldest(final WriteWindow window) {
-        final Verdict verdict = window.verdict();
         if (window.outcome() == WriteOutcome.TIMED_OUT) {
-            return unanswered(window.sequence());
+            return unanswered(oldestPending());
         }
         if (window.outcome() == WriteOutcome.REFUSED) {
             return session.life().stopReason() == null
-                    ? new RefusedException(verdict, resource(), token(), "")
+                    ? WriterErrors.refusalOfOldest(session)
                     : new LockLostException(resource(), token(), STOPPED, stopCause());
         }
-        if (verdict == null || verdict.isSuccess()) {
-            return stopCause();
-        }
-        final long sequence = window.sequence();
-        return new InDoubtException(
-                resource(), token(), sequence, sequence, verdict, window.fenceToken(), window.fenceClientId());
+        return WriterErrors.doubtOfOldest(session, gateway);
     }
 
     private void timeOutOldest() {
-        final Write write = oldestPending();
+        final Write<?> write = oldestPending();
         // A full heap may have kept an offer from attaching its result. That caller got the error instead.
         if (write != null) {
-            final FencegateException failure = unanswered(write.sequence);
+            final FencegateException failure = unanswered(write);
             if (timedOut == 0) {
                 loop.log().post(System.Logger.Level.WARNING, ClientLog.Topic.GIVE_UP, failure.getMessage());
             }
@@ -335,37 +426,42 @@ public final class LockWriter {
         timedOut++;
     }
 
-    private FencegateException unanswered(final long sequence) {
-        return WriteUnansweredException.ofHeldLock(resource(), token(), sequence, loop.noLeaderReport());
+    private FencegateException unanswered(final Write<?> write) {
+        if (write.content instanceof Trim trim) {
+            return WriterErrors.unansweredTrim(session.grant(), trim, gateway);
+        }
+        final long first = write.sequence - (write.content instanceof Batch batch ? batch.count() - 1 : 0);
+        return WriteUnansweredException.ofHeldLock(resource(), token(), first, write.sequence, loop.noLeaderReport());
     }
 
-    private void complete(final Write write, final Receipt receipt, final FencegateException failure) {
+    private <T> void complete(final Write<T> write, final Receipt receipt, final FencegateException failure) {
+        final T result = failure == null ? write.result.apply(receipt) : null;
+        write.content = null;
         if (write.future != null) {
             unreported = unreported == null ? failure : unreported;
             hasGap |= failure instanceof RefusedException;
             loop.callbacks().executeInOrder(() -> {
                 uncompleted.decrementAndGet();
-                settle(write.future, receipt, failure);
+                settle(write.future, result, failure);
             });
         }
-        settle(write, receipt, failure);
+        settle(write, result, failure);
     }
 
-    private static void settle(
-            final CompletableFuture<Receipt> future, final Receipt receipt, final Throwable failure) {
+    private static <T> void settle(final CompletableFuture<T> future, final T result, final Throwable failure) {
         if (failure == null) {
-            future.complete(receipt);
+            future.complete(result);
         } else {
             future.completeExceptionally(failure);
         }
     }
 
-    private Write oldestPending() {
-        return (Write) session.window().attachment(timedOut);
+    private Write<?> oldestPending() {
+        return (Write<?>) session.window().attachment(timedOut);
     }
 
-    private Write newest() {
-        return (Write) session.window().attachment(session.window().size() - 1);
+    private Write<?> newest() {
+        return (Write<?>) session.window().attachment(session.window().size() - 1);
     }
 
     private String resource() {

@@ -1,6 +1,6 @@
 package io.fencegate.client.session.writer;
 
-/** The reasons why an offered write was not queued. All are negative, whereas a sequence is positive. */
+/** The reasons why an offered write was not queued. All are negative, whereas a sequence is not. */
 public final class OfferCode {
     /** The payloads of unsettled writes leave no room for this one. */
     public static final long BACK_PRESSURED = -1;
@@ -14,7 +14,7 @@ public final class OfferCode {
     /** The writer is not open yet, or has stopped. */
     public static final long NOT_OPEN = -5;
 
-    /** The payload exceeds the limit of the gateway or of the window. */
+    /** The payload or the batch exceeds a limit of the gateway or of the window. */
     public static final long TOO_LARGE = -6;
 
     private OfferCode() {}

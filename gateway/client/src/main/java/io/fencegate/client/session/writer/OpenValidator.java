@@ -10,9 +10,19 @@ final class OpenValidator {
     private long sequenceAcknowledged;
     private int crcAcknowledged;
 
+    /** Counts a write as acknowledged, or a batch with its last sequence and its combined checksum. */
     void onAccepted(final long sequence, final int payloadCrc) {
+        crcAcknowledged = fold(crcAcknowledged, sequence - sequenceAcknowledged, payloadCrc);
         sequenceAcknowledged = sequence;
-        crcAcknowledged = PayloadCrc.fold(crcAcknowledged, payloadCrc);
+    }
+
+    /** See {@link Batch#combinedCrc()}. */
+    private static int fold(final int runningCrc, final long count, final int combinedCrc) {
+        int crc = runningCrc;
+        for (long i = 1; i < count; i++) {
+            crc = PayloadCrc.fold(crc, 0);
+        }
+        return PayloadCrc.fold(crc, combinedCrc);
     }
 
     /** Counts the writes that an open found as acknowledged. */
@@ -38,7 +48,7 @@ final class OpenValidator {
         int crc = crcAcknowledged;
         long sequence = sequenceAcknowledged;
         for (int i = 0; i < window.doubtful() && sequence < found.sequenceLast(); i++) {
-            crc = PayloadCrc.fold(crc, window.doubtfulCrc(i));
+            crc = fold(crc, window.doubtfulSequence(i) - sequence, window.doubtfulCrc(i));
             sequence = window.doubtfulSequence(i);
         }
         final boolean isOurs = sequence == found.sequenceLast() && crc == found.runningCrc();

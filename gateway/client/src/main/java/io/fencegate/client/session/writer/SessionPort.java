@@ -34,6 +34,34 @@ public interface SessionPort {
     boolean offerWrite(
             int handle, long token, long sequence, int payloadCrc, DirectBuffer buffer, int offset, int length);
 
+    /** Returns the limit on a record of a batch in bytes, which a short term buffer makes a little lower. */
+    default int batchPayloadLengthMax() {
+        return payloadLengthMax();
+    }
+
+    /**
+     * Sends a whole batch before any later request, or nothing. It gets one response: an acceptance with the sequence of
+     * its last record, or a refusal with that of its first. The port keeps no reference to the batch.
+     *
+     * <p>This and {@link #offerTrim} are called only after an open has reported offsets.
+     *
+     * @param sequence the sequence of the first record
+     * @return false if nothing was sent
+     */
+    default boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
+        return false;
+    }
+
+    /**
+     * Sends a trim under the grant of the writer, which receives the response.
+     *
+     * @param sequence the writer's last accepted sequence, or 0
+     * @return the request's correlation ID, or 0 or less if nothing was sent
+     */
+    default long offerTrim(final WriterSession writer, final int handle, final long sequence, final long before) {
+        return 0;
+    }
+
     /**
      * Ends the active session, because the gateway does not respond in it.
      *

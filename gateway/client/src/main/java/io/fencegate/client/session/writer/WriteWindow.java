@@ -1,5 +1,6 @@
 package io.fencegate.client.session.writer;
 
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.BitUtil;
@@ -17,12 +18,19 @@ import org.agrona.DirectBuffer;
  *                          |         payloads are kept          |
  * </pre>
  *
- * <p>A window from the public constructor never allocates. One from a {@link WindowPool} starts small and grows to its
- * limits. Not thread-safe.
+ * <p>An entry is a plain write, a deletion or a {@link Request}. A batch is one entry with one outcome, and has the
+ * sequence, position and offset of its last record. A trim has the sequence of the write before it, and counts as unsent
+ * until it has its outcome.
+ *
+ * <p>A window from the public constructor allocates only at its first request. One from a {@link WindowPool} starts
+ * small and grows to its limits. Not thread-safe.
  */
 public final class WriteWindow {
     /** Bytes per write in the arrays below. */
-    private static final int ENTRY_LENGTH = 60;
+    private static final int ENTRY_LENGTH = 64;
+
+    /** Limits the bytes of unsettled batches, so that the longest can be queued while another is in flight. */
+    private static final int BATCHES_LENGTH_MAX = 3 * WireLimits.BATCH_LENGTH_MAX;
 
     private final PayloadCrc payloadCrc = new PayloadCrc();
     private final PayloadRing payloads;
@@ -36,8 +44,13 @@ public final class WriteWindow {
     private Verdict[] verdicts;
     private long[] generationsOrFenceTokens;
     private long[] positionsOrFenceClientIds;
-    private long[] sequencesExpected;
+    private long[] offsetsOrSequencesExpected;
+
+    // Each is null until its first use.
     private Object[] attachments;
+    private Request[] requests;
+
+    private int batchesLength;
     private long head;
     private long settled;
     private long sent;
@@ -68,7 +81,7 @@ public final class WriteWindow {
         verdicts = new Verdict[capacity];
         generationsOrFenceTokens = new long[capacity];
         positionsOrFenceClientIds = new long[capacity];
-        sequencesExpected = new long[capacity];
+        offsetsOrSequencesExpected = new long[capacity];
     }
 
     /** {@return the number of writes whose outcome has not been reported} */
@@ -128,6 +141,36 @@ public final class WriteWindow {
         crcOfNewest(PayloadCrc.DELETION);
     }
 
+    /** Adds a request, whose first record gets the given sequence. Returns false if there is no room for a batch. */
+    boolean add(final long sequence, final Request request) {
+        if (batchesLength + lengthOf(request) > BATCHES_LENGTH_MAX) {
+            return false;
+        }
+        if (requests == null) {
+            requests = new Request[mask + 1];
+        }
+        add(sequence + request.count() - 1, payloads.buffer(), 0, 0);
+        requests[(int) (tail - 1) & mask] = request;
+        batchesLength += lengthOf(request);
+        if (request instanceof Batch batch) {
+            crcOfNewest(batch.combinedCrc());
+        }
+        return true;
+    }
+
+    private static int lengthOf(final Request request) {
+        return request instanceof Batch batch ? batch.packedLength() : 0;
+    }
+
+    private Request requestAt(final long position) {
+        return requests == null ? null : requests[(int) position & mask];
+    }
+
+    private long firstSequenceAt(final long position) {
+        final Request request = requestAt(position);
+        return sequences[(int) position & mask] - (request == null ? 0 : request.count() - 1);
+    }
+
     void crcOfNewest(final int crc) {
         payloadCrcs[(int) (tail - 1) & mask] = crc;
     }
@@ -145,14 +188,9 @@ public final class WriteWindow {
         verdicts = repeat(verdicts, new Verdict[2 * capacity]);
         generationsOrFenceTokens = repeat(generationsOrFenceTokens, new long[2 * capacity]);
         positionsOrFenceClientIds = repeat(positionsOrFenceClientIds, new long[2 * capacity]);
-        sequencesExpected = repeat(sequencesExpected, new long[2 * capacity]);
-        if (attachments != null) {
-            final Object[] moved = new Object[2 * capacity];
-            for (long position = head; position < tail; position++) {
-                moved[(int) position & (moved.length - 1)] = attachments[(int) position & mask];
-            }
-            attachments = moved;
-        }
+        offsetsOrSequencesExpected = repeat(offsetsOrSequencesExpected, new long[2 * capacity]);
+        attachments = attachments == null ? null : move(attachments, new Object[2 * capacity]);
+        requests = requests == null ? null : move(requests, new Request[2 * capacity]);
         mask = 2 * capacity - 1;
     }
 
@@ -160,6 +198,14 @@ public final class WriteWindow {
     private <A> A repeat(final A array, final A doubled) {
         System.arraycopy(array, 0, doubled, 0, mask + 1);
         System.arraycopy(array, 0, doubled, mask + 1, mask + 1);
+        return doubled;
+    }
+
+    /** Copies only the entries in use, so that the others stay null. */
+    private <T> T[] move(final T[] array, final T[] doubled) {
+        for (long position = head; position < tail; position++) {
+            doubled[(int) position & (doubled.length - 1)] = array[(int) position & mask];
+        }
         return doubled;
     }
 
@@ -191,13 +237,14 @@ public final class WriteWindow {
             final Verdict verdict,
             final long generationOrFenceToken,
             final long positionOrFenceClientId,
-            final long sequenceExpected) {
+            final long offsetOrSequenceExpected) {
         final int index = (int) settled & mask;
         outcomes[index] = outcome;
         verdicts[index] = verdict;
         generationsOrFenceTokens[index] = generationOrFenceToken;
         positionsOrFenceClientIds[index] = positionOrFenceClientId;
-        sequencesExpected[index] = sequenceExpected;
+        offsetsOrSequencesExpected[index] = offsetOrSequenceExpected;
+        batchesLength -= lengthOf(requestAt(settled));
         payloads.release(payloadPositions[index] + lengths[index]);
         settled++;
         if (sent < settled) {
@@ -214,15 +261,31 @@ public final class WriteWindow {
         }
     }
 
-    /** Accepts the writes in flight that an open found at the gateway, and marks the others as unsent. */
-    void reconcile(final Opened found) {
-        while (inFlight() > 0 && unsettledSequence() <= found.sequenceLast()) {
-            final boolean isLast = found.lastToken() == found.token() && found.lastSequence() == unsettledSequence();
-            final long generation = isLast ? found.lastGeneration() : 0;
-            settle(WriteOutcome.ACCEPTED, Verdict.DUPLICATE, generation, isLast ? found.lastPosition() : 0, 0);
+    /**
+     * Accepts the writes in flight that an open found at the gateway, and marks the others as unsent.
+     *
+     * @param offsets the offsets as they were before the open, which describes the state after any deletion among them
+     */
+    void reconcile(final Opened found, final Offsets offsets) {
+        while (inFlight() > 0 && unsettledLastSequence() <= found.sequenceLast()) {
+            final boolean isLast =
+                    found.lastToken() == found.token() && found.lastSequence() == unsettledLastSequence();
+            accept(Verdict.DUPLICATE, isLast ? found.lastGeneration() : 0, isLast ? found.lastPosition() : 0, offsets);
         }
         rewind();
         forgetAbandoned();
+    }
+
+    /** Accepts the oldest unsettled write, and gives it its offset. */
+    void accept(final Verdict verdict, final long generation, final long position, final Offsets offsets) {
+        final int index = (int) settled & mask;
+        final boolean isDeletion =
+                PayloadCrc.isDeletion(payloadCrcs[index], lengths[index]) && requestAt(settled) == null;
+        if (isDeletion) {
+            offsets.onDeleted(sequences[index]);
+        }
+        final long offset = isDeletion ? WireLimits.NO_OFFSET : offsets.of(sequences[index]);
+        settle(WriteOutcome.ACCEPTED, verdict, generation, position, offset);
     }
 
     /** Settles all writes of a writer that stops. Those in flight may be at the gateway. */
@@ -240,9 +303,15 @@ public final class WriteWindow {
         }
     }
 
-    /** Removes the newest write, which must be unsent. */
-    void withdrawNewest() {
+    /** Removes the newest write, which must be unsent, and returns the sequence that is free again. */
+    long withdrawNewest() {
         tail--;
+        final long sequence = firstSequenceAt(tail);
+        batchesLength -= lengthOf(requestAt(tail));
+        if (requests != null) {
+            requests[(int) tail & mask] = null;
+        }
+        return sequence;
     }
 
     /** Remembers the writes in flight even after they are reported, so that a later open can be checked against them. */
@@ -278,17 +347,32 @@ public final class WriteWindow {
         return (int) ((hasAbandoned() ? abandonedFirst : settled) + index) & mask;
     }
 
+    /** Returns the sequence of the first record without an outcome. */
     long unsettledSequence() {
+        return firstSequenceAt(settled);
+    }
+
+    long unsettledLastSequence() {
         return sequences[(int) settled & mask];
+    }
+
+    /** Returns whether the oldest entry without an outcome is a trim. */
+    boolean isTrimNext() {
+        return unsettled() > 0 && requestAt(settled) instanceof Trim;
+    }
+
+    /** {@return the oldest unsent entry's request, or null for a plain write or a deletion} */
+    public Request unsentRequest() {
+        return requestAt(sent);
     }
 
     int unsettledCrc() {
         return payloadCrcs[(int) settled & mask];
     }
 
-    /** {@return the sequence of the oldest unsent write} */
+    /** {@return the sequence of the oldest unsent record} */
     public long unsentSequence() {
-        return sequences[(int) sent & mask];
+        return firstSequenceAt(sent);
     }
 
     /** {@return the checksum of the oldest unsent write} */
@@ -324,6 +408,11 @@ public final class WriteWindow {
         return sequences[(int) head & mask];
     }
 
+    /** {@return the oldest entry's request, or null for a plain write or a deletion} */
+    public Request request() {
+        return requestAt(head);
+    }
+
     /** {@return the outcome of the oldest write} This and the accessors below need {@link #hasAnswer()}. */
     public WriteOutcome outcome() {
         return outcomes[(int) head & mask];
@@ -344,6 +433,13 @@ public final class WriteWindow {
         return outcome() == WriteOutcome.ACCEPTED ? positionsOrFenceClientIds[(int) head & mask] : 0;
     }
 
+    /** {@return the offset of the oldest write's record; -1 if it is unknown, and for a deletion or a trim} */
+    public long offset() {
+        return outcome() == WriteOutcome.ACCEPTED
+                ? offsetsOrSequencesExpected[(int) head & mask]
+                : WireLimits.NO_OFFSET;
+    }
+
     /** {@return the token that fences the oldest write, or 0} */
     public long fenceToken() {
         return outcome() == WriteOutcome.ACCEPTED ? 0 : generationsOrFenceTokens[(int) head & mask];
@@ -354,9 +450,12 @@ public final class WriteWindow {
         return outcome() == WriteOutcome.ACCEPTED ? 0 : positionsOrFenceClientIds[(int) head & mask];
     }
 
-    /** {@return the sequence that the gateway expects instead of the oldest write's, or 0 if it reported none} */
+    /**
+     * {@return the sequence that the gateway expects instead of the oldest write's, or 0 if it reported none} After
+     * {@code OFFSET_MISMATCH} it is the resource's next offset.
+     */
     public long sequenceExpected() {
-        return outcome() == WriteOutcome.ACCEPTED ? 0 : sequencesExpected[(int) head & mask];
+        return outcome() == WriteOutcome.ACCEPTED ? 0 : offsetsOrSequencesExpected[(int) head & mask];
     }
 
     /** Removes the oldest write, once its outcome has been reported. */
@@ -366,6 +465,9 @@ public final class WriteWindow {
         }
         if (attachments != null) {
             attachments[(int) head & mask] = null;
+        }
+        if (requests != null) {
+            requests[(int) head & mask] = null;
         }
         head++;
     }

@@ -81,9 +81,9 @@ public final class WriterLife {
     }
 
     /** Records which writes are in doubt at a stop, including those whose outcome was already reported. */
-    void recordInDoubt(final WriteWindow window) {
+    void recordInDoubt(final WriteWindow window, final long sequenceAcknowledged) {
         final int count = window.doubtful();
-        doubtFirst = count == 0 ? 0 : window.doubtfulSequence(0);
+        doubtFirst = count == 0 ? 0 : sequenceAcknowledged + 1;
         doubtLast = count == 0 ? 0 : window.doubtfulSequence(count - 1);
     }
 

@@ -3,6 +3,7 @@ package io.fencegate.client.session.writer;
 import io.fencegate.client.session.Backoff;
 import io.fencegate.client.session.CallTimes;
 import io.fencegate.client.session.Jitter;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.DirectBuffer;
@@ -16,15 +17,23 @@ import org.agrona.DirectBuffer;
  * resends the rest. After a transient refusal the gateway also refuses the later writes in flight, as a sequence gap;
  * the writer skips those responses and resends from the refused write.
  *
+ * <p>Batches and trims go through the same queue. They need offsets: if the last open reported none, the writer opens
+ * again, and refuses them with {@code UNSUPPORTED} if the gateway still has none. A trim is sent alone, once every
+ * earlier write is accepted.
+ *
  * <p>Time, randomness and the transport are arguments. Offers, responses and duty cycles do not allocate once the
  * window has its size. Not thread-safe.
  */
 public final class WriterSession {
+    /** The offset base of an open at a gateway that has no offsets. */
+    public static final long NO_OFFSETS = Long.MIN_VALUE;
+
     private static final int SEND_LIMIT = 64;
     private static final long NO_SESSION = -1;
 
     private final WriterLife life = new WriterLife();
     private final OpenValidator validator = new OpenValidator();
+    private final Offsets offsets = new Offsets();
     private final WriterTimes times;
     private final Jitter jitter;
 
@@ -40,6 +49,9 @@ public final class WriterSession {
 
     /** Null until an open is lost. */
     private LostOpens lostOpens;
+
+    /** Null until the first trim. */
+    private TrimTracker trims;
 
     private GatewayIdentity openIdentity;
     private long sequenceNext = 1;
@@ -115,7 +127,7 @@ public final class WriterSession {
         if (refusal < 0) {
             return refusal;
         }
-        return window.add(sequenceNext, buffer, offset, length) ? onQueued(port) : OfferCode.BACK_PRESSURED;
+        return window.add(sequenceNext, buffer, offset, length) ? onQueued(port, 1) : OfferCode.BACK_PRESSURED;
     }
 
     /** Queues a deletion of the resource, as {@link #offer} queues a write. */
@@ -125,7 +137,43 @@ public final class WriterSession {
             return refusal;
         }
         window.addDeletion(sequenceNext);
-        return onQueued(port);
+        return onQueued(port, 1);
+    }
+
+    /**
+     * Queues a batch or a trim, as {@link #offer} queues a write. The window refers to it until it is removed.
+     *
+     * @return the sequence of a batch's last record; for a trim, that of the last write before it, or 0; or an
+     *     {@link OfferCode}
+     * @throws IllegalArgumentException if a batch is empty
+     */
+    public long offer(final SessionPort port, final Request request) {
+        if (request instanceof Batch batch) {
+            if (batch.count() == 0) {
+                throw new IllegalArgumentException("a batch needs at least one record: resource=" + grant.resource());
+            }
+            if (life.acceptsOffers(window) && batch.exceeds(port.batchPayloadLengthMax())) {
+                return OfferCode.TOO_LARGE;
+            }
+        } else if (trims == null) {
+            trims = new TrimTracker();
+        }
+        final long refusal = prepareOffer(port, 0);
+        if (refusal < 0) {
+            return refusal;
+        }
+        if (!window.add(sequenceNext, request)) {
+            return OfferCode.BACK_PRESSURED;
+        }
+        askForOffsets();
+        return onQueued(port, request.count());
+    }
+
+    /** Opens the resource again if the last open reported no offsets, since the gateway may have them by now. */
+    public void askForOffsets() {
+        if (!offsets.areKnown()) {
+            askAgain();
+        }
     }
 
     /** Returns an {@link OfferCode}, or 0 if the window has a free entry. */
@@ -143,10 +191,11 @@ public final class WriterSession {
         return window.isFull() ? OfferCode.WINDOW_FULL : 0;
     }
 
-    private long onQueued(final SessionPort port) {
-        final long sequence = sequenceNext++;
+    private long onQueued(final SessionPort port, final int count) {
+        sequenceNext += count;
+        final long sequence = sequenceNext - 1;
         wake();
-        if (window.unsent() == 1 && maySend(port)) {
+        if (window.unsent() == 1 && maySend(port) && !isTrimRepeatDue()) {
             sendOne(port);
         }
         return sequence;
@@ -190,7 +239,7 @@ public final class WriterSession {
         } else if (times.isWriteTimedOut(timeNs)) {
             return true;
         }
-        final boolean expectsResponse = openId != 0 || responsesToSkip > 0 || window.inFlight() > 0;
+        final boolean expectsResponse = openId != 0 || responsesToSkip > 0 || window.inFlight() > 0 || isTrimInFlight();
         if (hasResponse || hasSettled || sessionNumber == SessionPort.NONE || !expectsResponse) {
             times.onResponse(timeNs);
         } else if (times.isAttemptTimedOut(timeNs)) {
@@ -225,6 +274,9 @@ public final class WriterSession {
     }
 
     private int send(final SessionPort port) {
+        if (isTrimRepeatDue()) {
+            return maySend(port) && sendTrim(port, trims.dueRepeat()) ? 1 : 0;
+        }
         int count = 0;
         while (window.unsent() > 0 && count < SEND_LIMIT && maySend(port) && sendOne(port)) {
             count++;
@@ -236,11 +288,47 @@ public final class WriterSession {
         return life.state() == WriterState.OPEN
                 && responsesToSkip == 0
                 && sessionNumber == port.number()
-                && !isBackingOff();
+                && !isBackingOff()
+                && !isTrimInFlight();
     }
 
     private boolean sendOne(final SessionPort port) {
-        final boolean isSent = port.offerWrite(
+        final Request request = window.unsentRequest();
+        return request == null ? onOffered(sendWrite(port)) : sendRequest(port, request);
+    }
+
+    private boolean sendRequest(final SessionPort port, final Request request) {
+        if (offsets.areKnown() && request instanceof Batch batch) {
+            return onOffered(port.offerAppend(life.opened().handle(), grant.token(), window.unsentSequence(), batch));
+        }
+        if (window.inFlight() > 0) {
+            return false;
+        }
+        if (offsets.areKnown()) {
+            return sendTrim(port, (Trim) request);
+        }
+        refuse(Verdict.UNSUPPORTED, 0);
+        return true;
+    }
+
+    private boolean sendTrim(final SessionPort port, final Trim trim) {
+        final long correlationId = port.offerTrim(this, life.opened().handle(), sequenceAcknowledged(), trim.before());
+        if (correlationId > 0) {
+            trims.onSent(trim, correlationId);
+        }
+        return correlationId > 0;
+    }
+
+    private boolean isTrimInFlight() {
+        return trims != null && trims.isInFlight();
+    }
+
+    private boolean isTrimRepeatDue() {
+        return trims != null && trims.dueRepeat() != null;
+    }
+
+    private boolean sendWrite(final SessionPort port) {
+        return port.offerWrite(
                 life.opened().handle(),
                 grant.token(),
                 window.unsentSequence(),
@@ -248,6 +336,9 @@ public final class WriterSession {
                 window.payloads(),
                 window.unsentOffset(),
                 window.unsentLength());
+    }
+
+    private boolean onOffered(final boolean isSent) {
         if (isSent) {
             window.onSent();
             sentInSession = sessionNumber;
@@ -281,6 +372,9 @@ public final class WriterSession {
 
     private void onSessionLost(final String reason) {
         abandonOpen();
+        if (trims != null) {
+            trims.abandon();
+        }
         sessionNumber = SessionPort.NONE;
         sentInSession = NO_SESSION;
         responsesToSkip = 0;
@@ -325,12 +419,15 @@ public final class WriterSession {
 
     /** Removes the newest write. Returns false if it may be at the gateway. */
     public boolean withdraw() {
-        if (window.unsent() == 0) {
+        if (window.unsent() == 0 || window.unsettled() == 1 && isTrimInDoubt()) {
             return false;
         }
-        window.withdrawNewest();
-        sequenceNext--;
+        sequenceNext = window.withdrawNewest();
         return true;
+    }
+
+    private boolean isTrimInDoubt() {
+        return trims != null && trims.isInDoubt();
     }
 
     /** Makes the writer stop at a gateway that cannot have the records of the given one, which may be null. */
@@ -372,8 +469,17 @@ public final class WriterSession {
         }
     }
 
-    /** Handles {@code Opened}: settles the writes in flight, or stops if the gateway contradicts itself. */
+    /** Handles {@code Opened}, the response of a gateway without offsets. */
     public void onOpened(final long correlationId, final Opened found) {
+        onOpened(correlationId, found, NO_OFFSETS);
+    }
+
+    /**
+     * Handles {@code OpenedWithOffsets}: settles the writes in flight, or stops if the gateway contradicts itself.
+     *
+     * @param offsetBase the resource's next offset minus {@code found.sequenceLast()}, or {@link #NO_OFFSETS}
+     */
+    public void onOpened(final long correlationId, final Opened found, final long offsetBase) {
         if (!acceptOpenResponse(correlationId)) {
             return;
         }
@@ -382,13 +488,17 @@ public final class WriterSession {
         switch (result) {
             case ACKNOWLEDGED_LOST -> stop(StopReason.ACKNOWLEDGED_WRITES_LOST, Verdict.OPENED, 0, 0);
             case FOREIGN -> stop(StopReason.FOREIGN_WRITES, Verdict.OPENED, 0, 0);
-            default -> resume(found);
+            default -> resume(found, offsetBase);
         }
     }
 
-    private void resume(final Opened found) {
+    private void resume(final Opened found, final long offsetBase) {
         final int unsettled = window.unsettled();
-        window.reconcile(found);
+        window.reconcile(found, offsets);
+        offsets.onOpened(offsetBase, found.sequenceLast());
+        if (trims != null) {
+            trims.onOpened(found, life.identity().generation(), offsets.areKnown());
+        }
         validator.onSettled(found.sequenceLast(), found.runningCrc());
         if (window.unsettled() == 0) {
             sequenceNext = found.sequenceLast() + 1;
@@ -444,11 +554,11 @@ public final class WriterSession {
             responsesToSkip--;
             return !life.isActive() || window.hasAbandoned();
         }
-        if (!isOldestInFlight(sequence)) {
+        if (window.inFlight() == 0 || window.unsettledLastSequence() != sequence) {
             return false;
         }
         validator.onAccepted(sequence, window.unsettledCrc());
-        window.settle(WriteOutcome.ACCEPTED, acceptance, generation, position, 0);
+        window.accept(acceptance, generation, position, offsets);
         resetBackoff();
         hasSettled = true;
         notifyObserver();
@@ -466,35 +576,69 @@ public final class WriterSession {
             final long byToken,
             final long byClient,
             final long sequenceExpected) {
-        final boolean isFenced = refusal == Verdict.STALE_TOKEN || refusal == Verdict.NOT_OWNER;
         hasResponse = true;
         if (responsesToSkip > 0) {
             responsesToSkip--;
             if (life.state() != WriterState.OPEN) {
                 return true;
             }
-        } else if (!isOldestInFlight(sequence)) {
+        } else if (window.inFlight() == 0 || window.unsettledSequence() != sequence) {
             return false;
         } else {
             responsesToSkip = window.inFlight() - 1;
             window.rewind();
-            if (!isFenced) {
+            if (!isFenced(refusal)) {
                 retryOrRefuse(refusal, sequenceExpected);
             }
         }
+        stopIfFenced(refusal, byToken, byClient);
+        return true;
+    }
+
+    /** Handles {@code Trimmed}. Values that the gateway did not report are 0. */
+    public void onTrimmed(
+            final long correlationId,
+            final Verdict verdict,
+            final long byToken,
+            final long byClient,
+            final long offsetNext) {
+        if (!life.isActive() || trims == null || !trims.onResponse(correlationId)) {
+            return;
+        }
+        hasResponse = true;
+        if (verdict.isSuccess()) {
+            if (!isTrimRepeatDue()) {
+                settleTrim(WriteOutcome.ACCEPTED, verdict, WireLimits.NO_OFFSET);
+            }
+            trims.onAccepted(sequenceAcknowledged(), life.identity().generation());
+            resetBackoff();
+        } else if (isFenced(verdict)) {
+            stopIfFenced(verdict, byToken, byClient);
+        } else {
+            retryOrRefuse(verdict, offsetNext);
+        }
+    }
+
+    private void settleTrim(final WriteOutcome outcome, final Verdict verdict, final long offset) {
+        window.settle(outcome, verdict, 0, 0, offset);
+        trims.onSettled();
+        hasSettled = true;
+        notifyObserver();
+    }
+
+    private static boolean isFenced(final Verdict refusal) {
+        return refusal == Verdict.STALE_TOKEN || refusal == Verdict.NOT_OWNER;
+    }
+
+    private void stopIfFenced(final Verdict refusal, final long byToken, final long byClient) {
         if (isCausedByLostOpen(refusal, life.identity())) {
             backOff();
             askAgain();
-        } else if (isFenced) {
+        } else if (isFenced(refusal)) {
             // The writes in flight follow a refused one, so none of them can be accepted.
             window.rewind();
             stop(StopReason.of(refusal), refusal, byToken, byClient);
         }
-        return true;
-    }
-
-    private boolean isOldestInFlight(final long sequence) {
-        return window.inFlight() > 0 && window.unsettledSequence() == sequence;
     }
 
     private void retryOrRefuse(final Verdict refusal, final long sequenceExpected) {
@@ -505,14 +649,29 @@ public final class WriterSession {
                 askAgain();
             }
             default -> {
-                sequenceNext = window.unsettledSequence();
-                window.refuseAll(refusal, sequenceExpected);
-                hasSettled = true;
-                notifyObserver();
-                if (refusal == Verdict.PAYLOAD_MISMATCH) {
+                refuse(refusal, sequenceExpected);
+                if (refusal == Verdict.UNSUPPORTED) {
+                    offsets.forget();
+                }
+                if (refusal == Verdict.PAYLOAD_MISMATCH || refusal == Verdict.UNSUPPORTED) {
                     askAgain();
                 }
+                if (isTrimRepeatDue()) {
+                    backOff();
+                }
             }
+        }
+    }
+
+    /** Refuses the oldest unsettled entry. A trim leaves no gap in the sequences, so only a write takes the rest along. */
+    private void refuse(final Verdict refusal, final long sequenceExpected) {
+        if (window.isTrimNext()) {
+            settleTrim(isTrimInDoubt() ? WriteOutcome.IN_DOUBT : WriteOutcome.REFUSED, refusal, sequenceExpected);
+        } else if (window.unsettled() > 0) {
+            sequenceNext = window.unsettledSequence();
+            window.refuseAll(refusal, sequenceExpected);
+            hasSettled = true;
+            notifyObserver();
         }
     }
 
@@ -521,11 +680,18 @@ public final class WriterSession {
             group.onStopped();
         }
         life.stop(reason, refusal, byToken, byClient);
-        life.recordInDoubt(window);
+        life.recordInDoubt(window, sequenceAcknowledged());
         responsesToSkip += sentInSession == sessionNumber ? window.inFlight() : 0;
         if (window.inFlight() == 0 && window.unsettled() > 0) {
             // None of them is at the gateway, so their sequences are free again.
             sequenceNext = window.unsettledSequence();
+        }
+        if (trims != null) {
+            trims.abandon();
+            if (trims.isInDoubt() && reason != StopReason.TIMED_OUT) {
+                window.settle(WriteOutcome.IN_DOUBT, refusal, byToken, byClient, 0);
+            }
+            trims.onSettled();
         }
         window.settleStopped(reason, refusal, byToken, byClient);
         abandonOpen();
@@ -547,7 +713,8 @@ public final class WriterSession {
 
     /** Whether a duty cycle has nothing to do until the next offer or the end of the session. */
     boolean isIdle() {
-        return !life.isActive() || life.state() == WriterState.OPEN && window.unsettled() == 0 && responsesToSkip == 0;
+        final boolean hasWork = window.unsettled() > 0 || responsesToSkip > 0 || isTrimRepeatDue();
+        return !life.isActive() || life.state() == WriterState.OPEN && !hasWork;
     }
 
     /** Whether all that the writer needs is to send an open. A first open also needs its timeout during an outage. */
@@ -564,6 +731,7 @@ public final class WriterSession {
         return life.isActive()
                 && window.unsettled() > 0
                 && !expectsResponse
+                && !isTrimInFlight()
                 && port.number() != SessionPort.NONE
                 && !isBackingOff();
     }
@@ -596,6 +764,22 @@ public final class WriterSession {
     /** {@return the last acknowledged sequence under this token, or 0} */
     public long sequenceAcknowledged() {
         return validator.sequenceAcknowledged();
+    }
+
+    /** {@return the offset after the last acknowledged record, or -1 if the gateway has reported no offsets} */
+    public long offsetNext() {
+        return offsets.of(sequenceAcknowledged() + 1);
+    }
+
+    /** {@return where the resource ended at the last open, or null if the gateway has reported no offsets} */
+    public ResourceTail tail() {
+        if (!offsets.areKnown()) {
+            return null;
+        }
+        final long next = offsets.nextAtOpen();
+        final Opened opened = life.opened();
+        return new ResourceTail(
+                life.identity(), next, next == 0 ? 0 : opened.lastGeneration(), next == 0 ? 0 : opened.lastPosition());
     }
 
     /** {@return the queue, from whose head the owner takes outcomes} With a pool, an offer may replace it. */
