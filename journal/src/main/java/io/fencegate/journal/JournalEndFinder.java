@@ -64,7 +64,7 @@ final class JournalEndFinder implements LiveCopy.EndFinder {
     }
 
     /**
-     * Retained history starts after a segment's first record, which readers skip. It may be the journal's last record.
+     * Retained history starts after a segment's first record or batch, which readers skip. It may end the journal.
      */
     private void readStartOfHistory(final JournalReader head) {
         final JournalDirectory directory = head.directory();
@@ -84,7 +84,11 @@ final class JournalEndFinder implements LiveCopy.EndFinder {
         }
     }
 
+    /** The reader delivers only whole batches, but a poll may end inside one. */
     private void onRecord(final RecordView record) {
+        if (!record.isBatchEnd()) {
+            return;
+        }
         position = record.position();
         generation = record.generation();
         locator = record.locator();

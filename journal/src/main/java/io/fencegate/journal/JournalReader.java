@@ -28,6 +28,9 @@ import org.agrona.concurrent.NanoClock;
  * <p>A reader can follow a live journal across segments and gateway restarts: {@link #poll} returns 0 at the current
  * end and delivers new records on later calls. Records after {@link #syncedPosition()} may not survive power loss.
  *
+ * <p>A record of an atomic batch is delivered only if the whole batch is intact. A poll's limit or a filter may still
+ * separate a batch's records; see {@link RecordView#isBatchEnd()}.
+ *
  * <p>Not thread-safe. Does not allocate per record.
  */
 public final class JournalReader implements AutoCloseable {
@@ -41,6 +44,7 @@ public final class JournalReader implements AutoCloseable {
     private final long generationLast;
     private final RecordView record = new RecordView();
     private final ResourceNames names = new ResourceNames();
+    private ResourceOffsets offsets;
     private long validatedPosition = -1;
     private boolean hasNames;
     private boolean isNameless;
@@ -62,6 +66,7 @@ public final class JournalReader implements AutoCloseable {
         this.filter = filter;
         this.mark = mark;
         this.isCopy = isCopy;
+        fenceLog.skipUpgrade();
         chain = new RecordChain(source, fenceLog.journalId(), start.start(), fenceLog.syncedPosition());
     }
 
@@ -127,6 +132,7 @@ public final class JournalReader implements AutoCloseable {
      */
     private void loadNames() {
         if (start.isHistoryStart()) {
+            offsets = isNameless ? null : new ResourceOffsets();
             loadCheckpointNames(start.history());
             return;
         }
@@ -149,6 +155,9 @@ public final class JournalReader implements AutoCloseable {
         int intact = 0;
         while (stored.nextResource(resource)) {
             putName(resource.handle(), resource.name());
+            if (offsets != null) {
+                offsets.put(resource.handle(), resource.offsetNext());
+            }
             hasReclaims |= resource.reclaimedToken() > 0;
             intact++;
         }
@@ -228,6 +237,9 @@ public final class JournalReader implements AutoCloseable {
                 // Also for records before the mark, because later records carry only the handle.
                 putName(record.handle(), record.bytes());
             }
+            if (offsets != null) {
+                offsets.onRecord(record);
+            }
             if (record.position() > mark.position() && filter.matches(record)) {
                 handler.onRecord(record);
             }
@@ -277,6 +289,19 @@ public final class JournalReader implements AutoCloseable {
                         .bytes()
                         .getStringWithoutLengthUtf8(0, delivered.bytes().capacity())
                 : names.get(delivered.handle());
+    }
+
+    /**
+     * Returns an accepted write's offset in its resource. Records do not store it, so it is known only to a reader that
+     * began at the oldest retained record and is not {@linkplain Replay#nameless() nameless}.
+     *
+     * @param delivered the record that the handler is receiving
+     * @return the offset; -1 if it is unknown, and for a deletion and other kinds of record
+     */
+    public long offset(final RecordView delivered) {
+        return offsets != null && delivered.kind() == RecordView.Kind.WRITE_ACCEPTED
+                ? offsets.next(delivered.handle()) - 1
+                : -1;
     }
 
     /**

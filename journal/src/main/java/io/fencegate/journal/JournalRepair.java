@@ -203,7 +203,7 @@ public final class JournalRepair {
      * @throws JournalForeignException if the directory is a backup
      * @throws JournalInUseException if a gateway or another repair holds the writer lock
      * @throws JournalCorruptException if an earlier record or the fence log is damaged; nothing is changed
-     * @throws IllegalArgumentException if the position is below 2 or precedes the retained history
+     * @throws IllegalArgumentException if the position is below 2, precedes the retained history, or is inside a batch
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public JournalLoss cutAt(final long position) {

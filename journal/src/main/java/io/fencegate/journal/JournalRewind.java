@@ -25,7 +25,7 @@ public final class JournalRewind {
      * Removes all records after a position. Reads the whole journal. If it is interrupted, the journal is damaged.
      *
      * @param journal a directory that nothing else uses
-     * @param position of the last record to keep, in the last generation
+     * @param position of the last record to keep, in the last generation and not inside an atomic batch
      * @throws JournalCorruptException if the journal is damaged, or its retained history lacks that position
      */
     public static void to(final Path journal, final long position) {

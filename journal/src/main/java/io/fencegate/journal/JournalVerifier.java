@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies a whole journal. It checks record and payload checksums, the checksum chain, contiguous positions, and
  * agreement with the fence log. It also checks that each resource's tokens never decrease (S3) and that each token's
- * accepted sequences count up from 1 (S4). For a backup, it also runs the recovery that a restore would run.
+ * accepted sequences count up from 1 (S4), that trims and stored offsets agree with the records (S7), and that atomic
+ * batches are whole (S9). For a backup, it also runs the recovery that a restore would run.
  *
  * <p>Verification runs on the calling thread, takes no lock and changes no files.
  */
@@ -34,12 +35,14 @@ public final class JournalVerifier implements AutoCloseable {
     private final JournalReader reader;
     private final FenceLogAudit fenceLog;
     private final LastRecordVerifier lastRecords;
+    private final long checkpointPosition;
     private long fencesRaised;
     private long writesAccepted;
     private long refusalsOmitted;
 
     private JournalVerifier(final JournalReader reader) {
         this.reader = reader;
+        checkpointPosition = reader.fenceLog().checkpoint().position();
         fenceLog = new FenceLogAudit(reader.fenceLog(), table);
         lastRecords = new LastRecordVerifier(reader.directory(), reader.journalId());
     }
@@ -149,6 +152,7 @@ public final class JournalVerifier implements AutoCloseable {
         if (violation != null) {
             throw new JournalCorruptException(reader.file(), record.position(), violation);
         }
+        checkBatch(record);
         fenceLog.onReplayed(record.position());
         switch (record.kind()) {
             case FENCE_RAISED -> fencesRaised++;
@@ -163,6 +167,21 @@ public final class JournalVerifier implements AutoCloseable {
                 LOGGER.debug("generation starts: generation={} position={}", record.generation(), record.position());
             default -> throw new IllegalStateException("unexpected record kind: kind=" + record.kind());
         }
+    }
+
+    /** The reader has verified that the batch is whole. */
+    private void checkBatch(final RecordView record) {
+        final String violation;
+        if (record.batchIndex() > 0 && record.position() == reader.positionFirst()) {
+            violation = "the retained history starts inside an atomic batch";
+        } else if (!record.isBatchEnd() && record.position() == checkpointPosition) {
+            violation = "the checkpoint is inside an atomic batch";
+        } else if (record.batchCount() > 1 && record.isDeletion()) {
+            violation = "an atomic batch contains a deletion";
+        } else {
+            return;
+        }
+        throw new JournalCorruptException(reader.file(), record.position(), "S9 is violated, " + violation);
     }
 
     private void onAccepted(final RecordView record) {

@@ -25,6 +25,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     private final long numberFirst;
     private final CheckpointFile checkpoint;
     private final List<FenceLogFileReader> files;
+    private CheckpointUpgrade upgrade;
     private int index;
     private long fileStartOffset;
     private long endOffset;
@@ -41,6 +42,7 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
         this.checkpoint = checkpoint;
         this.files = files;
         file = checkpoint.file();
+        upgrade = checkpoint.hasOffsets() ? null : new CheckpointUpgrade(directory, checkpoint);
         fileStartOffset = checkpoint.checkpoint().entryOffset();
         endOffset = fileStartOffset;
     }
@@ -124,7 +126,26 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
 
     @Override
     public boolean nextResource(final FenceState resource) {
-        return checkpoint.next(resource);
+        final boolean isRead = checkpoint.next(resource);
+        if (upgrade != null && isRead) {
+            upgrade.complete(resource);
+        } else if (upgrade != null) {
+            upgrade.close();
+        }
+        return isRead;
+    }
+
+    @Override
+    public boolean hasOffsets() {
+        return checkpoint.hasOffsets() || upgrade != null;
+    }
+
+    /**
+     * Declares that the caller needs no offsets. Otherwise {@link #nextResource} reads the whole journal to count them,
+     * if the checkpoint is from an earlier release. Call it before the first resource is read.
+     */
+    public void skipUpgrade() {
+        upgrade = null;
     }
 
     @Override
@@ -170,6 +191,6 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(files);
-        CloseHelper.close(checkpoint);
+        CloseHelper.closeAll(checkpoint, upgrade);
     }
 }

@@ -50,6 +50,10 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     private long endOffset;
     private long endPosition;
     private long generationsListedNs;
+    private int previousEndSegment;
+    private long previousEndOffset;
+    private long previousEndPosition;
+    private boolean isPutBack;
 
     /**
      * Lists the generations without opening any.
@@ -143,6 +147,7 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
         endSegment = 0;
         endOffset = 0;
         endPosition = 0;
+        isPutBack = false;
         return true;
     }
 
@@ -186,12 +191,36 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
             return false;
         }
         record.found(generation, SegmentLocator.of(segment, current.recordOffset()));
+        isPutBack = false;
         if (record.isIntact()) {
+            if (!record.isBatchEnd()) {
+                previousEndSegment = endSegment;
+                previousEndOffset = endOffset;
+                previousEndPosition = endPosition;
+            }
             endSegment = segment;
             endOffset = current.offset();
             endPosition = record.position();
         }
         return true;
+    }
+
+    @Override
+    public boolean peek(final int distance, final RecordView record) {
+        try {
+            return current.peek(distance, record);
+        } catch (final IOException e) {
+            throw new UncheckedIOException("segment cannot be read: file=" + file, e);
+        }
+    }
+
+    @Override
+    public void unread() {
+        current.seek(current.recordOffset());
+        endSegment = previousEndSegment;
+        endOffset = previousEndOffset;
+        endPosition = previousEndPosition;
+        isPutBack = true;
     }
 
     private void switchToNextSegment() {
@@ -211,19 +240,22 @@ public final class QueueRecordSource implements RecordSource, AutoCloseable {
     public void salvage(final long searched, final RecordHandler handler) {
         saveReadEnd();
         final ReadEnd readEnd = readEnds.getOrDefault(searched, NOTHING_READ);
-        if (live && searched == generation && isBeingAppended(readEnd)) {
+        if (live && searched == generation && !isPutBack && isBeingAppended(readEnd)) {
             return;
         }
         scan(searched, readEnd, handler);
     }
 
     /**
-     * The writer has at most one append in progress, so a second record after the readable end proves that the first is
-     * complete.
+     * The writer has at most one record or batch in progress, so a second one after the readable end proves that the
+     * first is complete.
      */
     private boolean isBeingAppended(final ReadEnd readEnd) {
         final long[] positionHighest = new long[1];
-        scan(generation, readEnd, record -> positionHighest[0] = Math.max(positionHighest[0], record.position()));
+        scan(
+                generation,
+                readEnd,
+                record -> positionHighest[0] = Math.max(positionHighest[0], record.position() - record.batchIndex()));
         return positionHighest[0] <= readEnd.position() + 1 || hasNext();
     }
 

@@ -51,6 +51,7 @@ final class SegmentFile implements AutoCloseable {
     private int windowLength;
     private long offset;
     private long recordOffset;
+    private long peekOffset;
     private boolean hasHeader;
     private String headerDefect;
 
@@ -102,6 +103,20 @@ final class SegmentFile implements AutoCloseable {
         recordOffset = offset;
         offset = endOf(offset, header);
         return true;
+    }
+
+    /** See {@link io.fencegate.journal.recovery.RecordSource#peek}. */
+    boolean peek(final int distance, final RecordView record) throws IOException {
+        final long offsetNext = offset;
+        final long offsetLast = recordOffset;
+        offset = distance == 1 ? offset : peekOffset;
+        try {
+            return next(record);
+        } finally {
+            peekOffset = offset;
+            offset = offsetNext;
+            recordOffset = offsetLast;
+        }
     }
 
     /** Returns whether the segment has a record, intact or not, or has an invalid header. */

@@ -34,8 +34,8 @@ public final class SegmentSearch {
     /**
      * Finds a starting point for reading from a position.
      *
-     * @return the point after the first record of the last segment that starts before the position; the start of
-     *     history if there is none
+     * @return the point after a segment's first record or atomic batch, for the last segment in which that ends before
+     *     the position; the start of history if there is none
      */
     public Checkpoint before(final long position) {
         final List<Long> generations = directory.generations();
@@ -51,7 +51,15 @@ public final class SegmentSearch {
 
     /** Returns the position of a segment's first record, or 0 if it is missing or damaged. */
     public long positionFirst(final long generation, final int segment) {
-        return readFirst(generation, segment) ? record.position() : 0;
+        return readFirst(generation, segment, false) ? record.position() : 0;
+    }
+
+    /**
+     * Like {@link #positionFirst}, but if that record begins an atomic batch, returns the batch's last position. This is
+     * where {@link #before} starts in the segment.
+     */
+    public long positionOfFirstBatchEnd(final long generation, final int segment) {
+        return readFirst(generation, segment, true) ? record.position() : 0;
     }
 
     /**
@@ -59,7 +67,7 @@ public final class SegmentSearch {
      * if that record is missing or damaged.
      */
     public long timestampFirstNs(final long generation, final int segment) {
-        return readFirst(generation, segment) ? record.timestampNs() : Long.MAX_VALUE;
+        return readFirst(generation, segment, false) ? record.timestampNs() : Long.MAX_VALUE;
     }
 
     private Checkpoint before(final long position, final long generation) {
@@ -74,9 +82,9 @@ public final class SegmentSearch {
             final int middle = low + high >>> 1;
             // A segment without records cannot steer the search, so probe the following ones.
             int probed = middle;
-            long positionFirst = positionFirst(generation, segments.get(probed));
+            long positionFirst = positionOfFirstBatchEnd(generation, segments.get(probed));
             while (positionFirst == 0 && probed < high) {
-                positionFirst = positionFirst(generation, segments.get(++probed));
+                positionFirst = positionOfFirstBatchEnd(generation, segments.get(++probed));
             }
             if (positionFirst > 0 && positionFirst < position) {
                 found = Checkpoint.behind(record);
@@ -88,13 +96,18 @@ public final class SegmentSearch {
         return found;
     }
 
-    /** Reads a segment's first record. Returns false if it is damaged, or the segment is empty or was removed. */
-    private boolean readFirst(final long generation, final int number) {
+    /**
+     * Reads a segment's first record, or on to the end of that record's batch. Returns false if a record is damaged, or
+     * the segment is empty or was removed.
+     */
+    private boolean readFirst(final long generation, final int number, final boolean isToBatchEnd) {
         try (SegmentFile segment = SegmentFile.forReads(
                 directory.segmentFile(generation, number), new SegmentId(journalId, generation, number))) {
-            if (!segment.next(record) || !record.isIntact()) {
-                return false;
-            }
+            do {
+                if (!segment.next(record) || !record.isIntact()) {
+                    return false;
+                }
+            } while (isToBatchEnd && !record.isBatchEnd());
             record.found(generation, SegmentLocator.of(number, segment.recordOffset()));
             return true;
         } catch (final NoSuchFileException removed) {

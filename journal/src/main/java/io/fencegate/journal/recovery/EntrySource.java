@@ -19,6 +19,11 @@ public interface EntrySource {
         return false;
     }
 
+    /** Returns false if the offsets of the checkpoint's resources are only estimates. */
+    default boolean hasOffsets() {
+        return true;
+    }
+
     /** Reads the checkpoint's next resource. Returns false at the end, or at a damaged one. */
     boolean nextResource(FenceState resource);
 

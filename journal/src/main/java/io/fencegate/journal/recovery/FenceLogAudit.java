@@ -54,16 +54,37 @@ public final class FenceLogAudit {
                 throw corrupt("checkpoint does not match the records: handle=" + stored.handle() + " name="
                         + stored.nameText());
             }
+            if (fenceLog.hasOffsets() && stored.isReclaimJournaled() && count < replayed.size()) {
+                checkOffsets();
+            }
             count++;
         }
         if (checkpoint.floor() < replayed.floor()) {
             throw corrupt("checkpoint does not match the records: floor=" + checkpoint.floor() + " journaled="
                     + replayed.floor());
         }
+        if (fenceLog.isNumbered() != replayed.isNumbered()) {
+            throw corrupt("checkpoint does not match the records: numbered=" + fenceLog.isNumbered());
+        }
         if (count != checkpoint.resources() || count < replayed.size()) {
             throw corrupt("checkpoint is damaged: resources=" + checkpoint.resources() + " intact=" + count
                     + " journaled=" + replayed.size());
         }
+    }
+
+    private void checkOffsets() {
+        if (stored.offsetTrimmed() != recomputed.offsetTrimmed()
+                || stored.offsetNext() != recomputed.offsetNext()
+                || stored.incarnation() != recomputed.incarnation()
+                || stored.isKept() != recomputed.isKept()) {
+            throw corrupt("S7 is violated, the checkpoint's offsets do not match the records: name=" + stored.nameText()
+                    + " " + offsetsOf(stored) + "; the records give " + offsetsOf(recomputed));
+        }
+    }
+
+    private static String offsetsOf(final FenceState resource) {
+        return "offsetTrimmed=" + resource.offsetTrimmed() + " offsetNext=" + resource.offsetNext() + " incarnation="
+                + resource.incarnation() + " kept=" + resource.isKept();
     }
 
     private boolean matchesRecords() {

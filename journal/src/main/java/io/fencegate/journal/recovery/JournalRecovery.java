@@ -46,13 +46,25 @@ public final class JournalRecovery {
             final RecordChain chain, final RecordSource records, final FenceLedger table, final long positionLast) {
         final RecordView record = new RecordView();
         long count = 0;
+        chain.seekToStart(record);
         while (chain.position() < positionLast && chain.next(record)) {
-            final String violation = table.apply(record);
-            if (violation != null) {
-                throw new JournalCorruptException(records.file(), record.position(), violation);
-            }
+            apply(record, records, table);
             count++;
         }
+        if (count > 0 && chain.position() == positionLast && !record.isBatchEnd()) {
+            throw new JournalCorruptException(
+                    records.file(),
+                    positionLast - record.batchIndex(),
+                    "S9 is violated, a checkpoint would split an atomic batch: position=" + positionLast);
+        }
         return count;
+    }
+
+    /** Applies a record. A violation is reported at the start of the record's batch, where a repair can truncate. */
+    static void apply(final RecordView record, final RecordSource records, final FenceLedger table) {
+        final String violation = table.apply(record);
+        if (violation != null) {
+            throw new JournalCorruptException(records.file(), record.position() - record.batchIndex(), violation);
+        }
     }
 }

@@ -9,6 +9,9 @@ package io.fencegate.journal.recovery;
  * is never delivered. Damage after which no generation takes over is classified at the end. At or below the highest
  * known synced position it is corruption; entirely above, it is a tail to truncate.
  *
+ * <p>An atomic batch is verified as a whole before its first record is delivered. Damage anywhere in it counts as damage
+ * to that first record, so the chain never ends inside a batch (S9).
+ *
  * <p>Deterministic. Not thread-safe.
  */
 public final class RecordChain {
@@ -22,6 +25,7 @@ public final class RecordChain {
     private long position;
     private int crc;
     private long locator;
+    private long batchEnd;
     private boolean isStarted;
     private boolean inGeneration;
     private boolean first;
@@ -71,10 +75,14 @@ public final class RecordChain {
         seekToStart(record);
         do {
             while (inGeneration && source.next(record)) {
-                if (follows(record)) {
+                if (!follows(record)) {
+                    break;
+                }
+                if (record.isBatchEnd() || position < batchEnd) {
                     advanceTo(record);
                     return true;
                 }
+                verifyBatch(record);
             }
         } while (enterGeneration());
         return false;
@@ -168,30 +176,80 @@ public final class RecordChain {
         if (record.isDefectOnDisk()) {
             syncedPosition = Math.max(syncedPosition, position + 1);
         }
+        endGeneration(reason);
+        return false;
+    }
+
+    private void endGeneration(final String reason) {
         if (damage == null) {
             damage = new Cut(generationRead, source.file(), position + 1, reason, 0);
         }
         inGeneration = false;
-        return false;
+    }
+
+    /** Looks ahead from a batch's first record, and then puts that back, because its bytes may be gone. */
+    private void verifyBatch(final RecordView record) {
+        final int rest = record.batchCount() - record.batchIndex() - 1;
+        String defect = null;
+        int distance = 0;
+        while (defect == null && distance < rest) {
+            defect = peekInBatch(++distance, record);
+        }
+        source.unread();
+        if (defect == null) {
+            batchEnd = position + 1 + rest;
+        } else {
+            endGeneration("an atomic batch is incomplete: records=" + (rest + 1) + " intact=" + distance + "; " + defect);
+        }
+    }
+
+    /** Replaces a record of a batch with its successor. Returns the successor's defect, or null. */
+    private String peekInBatch(final int distance, final RecordView record) {
+        final int previousCrc = record.crc();
+        final int index = record.batchIndex() + 1;
+        final int count = record.batchCount();
+        final int handle = record.handle();
+        final long token = record.token();
+        if (!source.peek(distance, record)) {
+            return "its next record is missing";
+        }
+        final String defect = defectOfLink(record, position + 1 + distance, previousCrc);
+        if (defect != null) {
+            return defect;
+        }
+        final boolean continues = record.batchIndex() == index
+                && record.batchCount() == count
+                && record.handle() == handle
+                && record.token() == token;
+        return continues ? null : "another record interrupts it: position=" + record.position();
     }
 
     private String defectOf(final RecordView record) {
+        final String defect = defectOfLink(record, position + 1, crc);
+        if (defect != null) {
+            return defect;
+        }
+        return first ? defectOfStart(record) : defectOfRest(record);
+    }
+
+    private static String defectOfLink(final RecordView record, final long expected, final int previousCrc) {
         if (record.kind() == RecordView.Kind.DEFECT) {
             return record.defect();
         }
         if (record.crc() != record.crcComputed()) {
             return wrongChecksum(record);
         }
-        if (record.position() != position + 1) {
-            return "positions are not contiguous: position=" + record.position() + " expected=" + (position + 1);
+        if (record.position() != expected) {
+            return "positions are not contiguous: position=" + record.position() + " expected=" + expected;
         }
-        if (record.previousCrc() != crc) {
-            return "checksum chain is broken: previousCrc=" + hex(record.previousCrc()) + " expected=" + hex(crc);
+        if (record.previousCrc() != previousCrc) {
+            return "checksum chain is broken: previousCrc=" + hex(record.previousCrc()) + " expected="
+                    + hex(previousCrc);
         }
         if (record.syncedPosition() < 0 || record.syncedPosition() >= record.position()) {
             return "synced position is invalid: syncedPosition=" + record.syncedPosition();
         }
-        return first ? defectOfStart(record) : defectOfRest(record);
+        return null;
     }
 
     private static String wrongChecksum(final RecordView record) {
@@ -212,6 +270,10 @@ public final class RecordChain {
     }
 
     private String defectOfRest(final RecordView record) {
+        // A reader may start after any record, and so within a batch.
+        if (record.batchIndex() > 0 && position >= batchEnd && position > checkpoint.position()) {
+            return "an atomic batch lacks its first records: batchIndex=" + record.batchIndex();
+        }
         return record.kind() == RecordView.Kind.GENERATION_STARTED ? "generation has a second start record" : null;
     }
 

@@ -46,8 +46,8 @@ public interface RecordSource {
     }
 
     /**
-     * Puts back the record that {@link #next} last returned, as if it had not been read. A source without atomic batches
-     * need not implement it.
+     * Puts back the record that {@link #next} last returned, as if it had not been read. It is called only for an intact
+     * record whose batch continues, so a source without atomic batches need not implement it.
      */
     default void unread() {
         throw new UnsupportedOperationException("cannot read a batch: file=" + file());

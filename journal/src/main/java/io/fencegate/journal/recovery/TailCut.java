@@ -40,7 +40,7 @@ public final class TailCut {
      *     checkpoint
      * @return the checkpoint that commits the truncation, after which a new generation takes over
      * @throws JournalCorruptException if the fence log or a record before the truncation point is damaged
-     * @throws IllegalArgumentException if the position is below 2 or precedes the retained history
+     * @throws IllegalArgumentException if the position is below 2, precedes the retained history, or is inside a batch
      */
     public Checkpoint read(
             final RecordSource records, final long journalId, final FenceLedger kept, final FenceLedger logged) {
@@ -86,14 +86,16 @@ public final class TailCut {
                         chain.position() + 1,
                         "the journal ends before the truncation point: position=" + position);
             }
-            final String violation = table.apply(record);
-            if (violation != null) {
-                throw new JournalCorruptException(records.file(), record.position(), violation);
-            }
+            JournalRecovery.apply(record, records, table);
         }
         final Cut last = chain.cut();
         if (last != null) {
             throw new JournalCorruptException(last.file(), last.position(), last.reason());
+        }
+        if (!record.isBatchEnd()) {
+            final long batchFirst = record.position() - record.batchIndex();
+            throw new IllegalArgumentException("cannot truncate inside an atomic batch: position=" + position
+                    + "; truncate from position=" + batchFirst + " or position=" + (batchFirst + record.batchCount()));
         }
     }
 
