@@ -12,10 +12,13 @@ import io.fencegate.codecs.journal.FenceReclaimedEncoder;
 import io.fencegate.codecs.journal.GenerationStartedEncoder;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
 import io.fencegate.codecs.journal.MessageHeaderEncoder;
+import io.fencegate.codecs.journal.OffsetsAssignedEncoder;
 import io.fencegate.codecs.journal.ReclaimEntryEncoder;
+import io.fencegate.codecs.journal.RecordAppendedEncoder;
 import io.fencegate.codecs.journal.RecordHeadEncoder;
 import io.fencegate.codecs.journal.RequestRefusedEncoder;
 import io.fencegate.codecs.journal.ResourceEntryEncoder;
+import io.fencegate.codecs.journal.ResourceTrimmedEncoder;
 import io.fencegate.codecs.journal.SegmentHeaderEncoder;
 import io.fencegate.codecs.journal.SyncedPositionEncoder;
 import io.fencegate.codecs.journal.WriteAcceptedDecoder;
@@ -24,6 +27,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.agrona.checksum.Crc32c;
@@ -35,6 +39,8 @@ class JournalGoldenTest {
     private static final byte[] PAYLOAD = "hello".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] MAGIC = "FENCELOG".getBytes(StandardCharsets.US_ASCII);
     private static final Map<String, MessageWriter> MESSAGES = messages();
+    private static final Set<String> UNCHANGED =
+            Set.of("FenceRaised", "WriteAccepted", "RequestRefused", "SegmentHeader", "FenceReclaimed");
 
     private final GoldenBytes golden = new GoldenBytes("journal.properties");
 
@@ -45,6 +51,9 @@ class JournalGoldenTest {
             final MessageHeaderEncoder header = new MessageHeaderEncoder();
             final int length = message.getValue().write(buffer, header);
             header.length(length);
+            if (UNCHANGED.contains(message.getKey())) {
+                header.version(JournalLimits.UNCHANGED_RECORD_VERSION);
+            }
             header.crc(Crc32c.INSTANCE.compute(
                             buffer.addressOffset(), JournalLimits.CHECKED_OFFSET, length - JournalLimits.CHECKED_OFFSET)
                     & 0xFFFF_FFFFL);
@@ -64,7 +73,7 @@ class JournalGoldenTest {
         golden.all().forEach((name, bytes) -> {
             header.wrap(new UnsafeBuffer(bytes), 0);
             assertEquals(5102, header.schemaId(), name);
-            assertEquals(3, header.version(), name);
+            assertEquals(UNCHANGED.contains(name) ? 3 : 4, header.version(), name);
             assertEquals(bytes.length, header.length(), name);
             final CRC32C crc = new CRC32C();
             crc.update(bytes, 4, bytes.length - 4);
@@ -96,6 +105,7 @@ class JournalGoldenTest {
         assertEquals(48, JournalLimits.RECORD_LENGTH_MIN);
         assertEquals(40, JournalLimits.SEGMENT_HEADER_LENGTH);
         assertEquals(72, JournalLimits.ACCEPTED_FIXED_LENGTH);
+        assertEquals(77, JournalLimits.APPENDED_FIXED_LENGTH);
         assertEquals(398, JournalLimits.FENCE_LENGTH_MAX);
         assertEquals(419, JournalLimits.REFUSAL_LENGTH_MAX);
         assertTrue(JournalLimits.ENTRY_LENGTH_MAX < 512, "an entry fits one disk sector");
@@ -115,6 +125,7 @@ class JournalGoldenTest {
         addEntries(messages);
         addCheckpoint(messages);
         addReclaims(messages);
+        addOffsets(messages);
         return messages;
     }
 
@@ -217,6 +228,37 @@ class JournalGoldenTest {
         });
     }
 
+    private static void addOffsets(final Map<String, MessageWriter> messages) {
+        messages.put("RecordAppended", (buffer, header) -> {
+            final RecordAppendedEncoder appended = new RecordAppendedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            fill(appended.head());
+            return appended.token(0x1102030405060708L)
+                    .sequence(0x1202030405060708L)
+                    .payloadCrc(0xF5F2F3F4L)
+                    .batchIndex(0x0102)
+                    .batchCount(0x0304)
+                    .flags((short) 5)
+                    .putPayload(PAYLOAD, 0, PAYLOAD.length)
+                    .limit();
+        });
+        messages.put("ResourceTrimmed", (buffer, header) -> {
+            final ResourceTrimmedEncoder trimmed = new ResourceTrimmedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            fill(trimmed.head());
+            return trimmed.token(0x1102030405060708L)
+                    .offsetBefore(0x1202030405060708L)
+                    .limit();
+        });
+        messages.put("OffsetsAssigned", (buffer, header) -> {
+            final OffsetsAssignedEncoder assigned = new OffsetsAssignedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            fill(assigned.head());
+            return assigned.token(0x1102030405060708L)
+                    .offsetTrimmed(0x1202030405060708L)
+                    .offsetNext(0x1302030405060708L)
+                    .incarnation(0x1402030405060708L)
+                    .limit();
+        });
+    }
+
     private static void addCheckpoint(final Map<String, MessageWriter> messages) {
         messages.put(
                 "Checkpoint",
@@ -233,6 +275,7 @@ class JournalGoldenTest {
                         .crc(0xF1F2F3F4L)
                         .resources(0x180B0C0D)
                         .format(2)
+                        .numbered((short) 1)
                         .putMagic(MAGIC, 0)
                         .limit());
         messages.put(
@@ -253,6 +296,10 @@ class JournalGoldenTest {
                         .journaled((short) 1)
                         .reclaimJournaled((short) 1)
                         .reclaimedToken(0x1A02030405060708L)
+                        .kept((short) 1)
+                        .offsetTrimmed(0x1B02030405060708L)
+                        .offsetNext(0x1C02030405060708L)
+                        .incarnation(0x1D02030405060708L)
                         .resource("orders/é")
                         .limit());
     }

@@ -3,6 +3,7 @@ package io.fencegate.journal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -76,6 +77,30 @@ class FullDiskTest {
         }
         assertNull(JournalVerifier.verify(config.directory()).violation());
         startsWhereNothingIsLeftForWrites(config);
+    }
+
+    @Test
+    void aBatchThatDoesNotFitIsRefusedWhole() throws Exception {
+        mount("tmpfs");
+        final Path path = disk.resolve("journal");
+        final byte[] payload = new byte[64 << 10];
+        try (Journal journal = JournalRig.open(path)) {
+            raise(journal);
+            fill(disk.resolve("others"), Long.MAX_VALUE);
+            journal.tend(System.nanoTime());
+            assertTrue(journal.isDiskFull());
+
+            assertFalse(journal.appender().hasRoomForBatch(16, 16 * payload.length));
+            assertThrows(IllegalStateException.class, () -> journal.appender().beginBatch(16, 16 * payload.length, 0));
+            assertEquals(4, rig.batch(journal, 0, token, 1, 2, payload));
+
+            Files.delete(disk.resolve("others"));
+            while (!journal.appender().hasRoomForBatch(16, 16 * payload.length)) {
+                journal.tend(System.nanoTime());
+            }
+            assertEquals(20, rig.batch(journal, 0, token, 3, 16, payload));
+        }
+        assertEquals(18, JournalVerifier.verify(path).writesAccepted());
     }
 
     /** Each sync makes the next write an overwrite, for which btrfs needs new space unless copy-on-write is off. */

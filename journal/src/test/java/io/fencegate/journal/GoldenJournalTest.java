@@ -50,6 +50,10 @@ class GoldenJournalTest {
             4,
             "uint32",
             4,
+            "uint16",
+            2,
+            "uint8",
+            1,
             "verdictCode",
             1,
             "flag",
@@ -130,22 +134,6 @@ class GoldenJournalTest {
 
     @Test
     void thePageReadsItWithoutOurCode() throws Exception {
-        final String page = Files.readString(MODULE.resolveSibling("docs/journal-format.md"));
-        final int begin = page.indexOf("```python\n") + "```python\n".length();
-        final Path program = directory.resolve("read.py");
-        Files.writeString(program, page.substring(begin, page.indexOf("```", begin)));
-        final Path generation = restored().resolve("gen-000000000002");
-        final Process python;
-        try {
-            python = new ProcessBuilder("python3", program.toString(), generation.toString())
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (final IOException e) {
-            Assumptions.abort("there is no python3 to run the page's program");
-            return;
-        }
-        final String printed = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, python.waitFor(), printed);
         assertEquals(
                 List.of(
                         "22 GenerationStarted ",
@@ -153,7 +141,45 @@ class GoldenJournalTest {
                         "24 WriteAccepted 13",
                         "25 RequestRefused 11",
                         "26 RequestRefused 14"),
-                printed.lines().toList());
+                runPython(restored().resolve("gen-000000000002")));
+    }
+
+    @Test
+    void thePageReadsWholeBatchesAndTrims() throws Exception {
+        final Path written = directory.resolve("written");
+        try (Journal journal = JournalRig.open(written)) {
+            rig.raise(journal, 0, "orders", 7);
+            rig.batch(journal, 0, 7, 1, 2, new byte[3]);
+            journal.appender().appendTrimmed(0, 7, 1);
+            rig.batch(journal, 0, 7, 3, 2, new byte[3]);
+            JournalBatchTest.overwrite(written, journal.appender().lastLocator(), 0, new byte[Integer.BYTES]);
+        }
+        assertEquals(
+                List.of(
+                        "1 GenerationStarted ",
+                        "2 FenceRaised 7",
+                        "3 RecordAppended 7",
+                        "4 RecordAppended 7",
+                        "5 ResourceTrimmed 7"),
+                runPython(written.resolve("gen-000000000001")));
+    }
+
+    private List<String> runPython(final Path generation) throws Exception {
+        final String page = Files.readString(MODULE.resolveSibling("docs/journal-format.md"));
+        final int begin = page.indexOf("```python\n") + "```python\n".length();
+        final Path program = directory.resolve("read.py");
+        Files.writeString(program, page.substring(begin, page.indexOf("```", begin)));
+        final Process python;
+        try {
+            python = new ProcessBuilder("python3", program.toString(), generation.toString())
+                    .redirectErrorStream(true)
+                    .start();
+        } catch (final IOException e) {
+            return Assumptions.abort("there is no python3 to run the page's program");
+        }
+        final String printed = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, python.waitFor(), printed);
+        return printed.lines().toList();
     }
 
     @Test

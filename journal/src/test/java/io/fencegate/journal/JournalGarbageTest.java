@@ -123,6 +123,12 @@ class JournalGarbageTest {
             }
             if (i % 16 == 0) {
                 appender.appendRefused(refusal.request(21, 4, sequence, 9).resource(0, 5));
+            } else if (i % 64 == 1) {
+                appender.beginBatch(2, 2 * payload.capacity(), 0);
+                appender.appendInBatch(0, 5, ++sequence, 77, payload, 0, payload.capacity());
+                appender.appendInBatch(0, 5, ++sequence, 77, payload, 0, payload.capacity());
+            } else if (i % 64 == 2) {
+                appender.appendTrimmed(0, 5, sequence);
             } else {
                 appender.appendAccepted(0, 5, ++sequence, 77, payload, 0, payload.capacity());
             }

@@ -1,5 +1,7 @@
 package io.fencegate.journal;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.queue.SegmentLocator;
@@ -11,8 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -31,7 +35,7 @@ final class JournalLife implements AutoCloseable {
     private static final int RECORDS_OFFSET = 128 << 10;
 
     /** An accepted write. */
-    private record Write(int handle, long token, long sequence, long generation, long position, long locator) {
+    private record Write(int handle, long token, long sequence, long generation, long position, long locator, int batchIndex) {
         @Override
         public String toString() {
             return " last=" + token + "/" + sequence + " at " + generation + "/" + position;
@@ -47,6 +51,9 @@ final class JournalLife implements AutoCloseable {
     private final JournalRig rig = new JournalRig();
     private final List<String> done = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
+    /** The last position of each batch, by its first. */
+    private final NavigableMap<Long, Long> batchEnds = new TreeMap<>();
+
     private final List<Long> fences = new ArrayList<>();
     /** What cuts have said to be without a last record. */
     private final Set<String> emptied = new HashSet<>();
@@ -128,24 +135,34 @@ final class JournalLife implements AutoCloseable {
         final byte[] bytes = new byte[chance.nextBoolean() ? LARGE : 10];
         chance.nextBytes(bytes);
         final int count = 1 + chance.nextInt(20);
+        final boolean isBatch = count % 2 == 0;
+        if (isBatch) {
+            rig.beginBatch(journal, count, bytes.length);
+        }
         for (int i = 0; i < count; i++) {
             final Write last = last(handle);
             final long fence = fences.get(handle);
             final long sequence = last != null && last.token == fence ? last.sequence + 1 : 1;
-            final long position = rig.writeBytes(journal, handle, fence, sequence, bytes);
+            final long position = isBatch
+                    ? rig.inBatch(journal, handle, fence, sequence, bytes)
+                    : rig.writeBytes(journal, handle, fence, sequence, bytes);
             writes.add(new Write(
                     handle,
                     fence,
                     sequence,
                     journal.generation(),
                     position,
-                    journal.appender().lastLocator()));
+                    journal.appender().lastLocator(),
+                    isBatch ? i : 0));
             if (chance.nextInt(4) == 0) {
                 journal.tend(System.nanoTime());
                 journal.seal();
             }
         }
-        done.add("write r" + handle + " " + count + " times " + bytes.length + " bytes up to " + journal.position());
+        if (isBatch) {
+            batchEnds.put(journal.position() - count + 1, journal.position());
+        }
+        done.add((isBatch ? "batch r" : "write r") + handle + " " + count + " times " + bytes.length + " bytes up to " + journal.position());
     }
 
     private Write last(final int handle) {
@@ -214,7 +231,7 @@ final class JournalLife implements AutoCloseable {
         journal.close();
         final Write damaged =
                 writes.isEmpty() || chance.nextBoolean() ? null : writes.get(chance.nextInt(writes.size()));
-        final long position = damaged == null ? 2 + chance.nextInt((int) journal.position()) : damaged.position;
+        final long position = damaged == null ? 2 + chance.nextInt((int) journal.position()) : damaged.position - damaged.batchIndex;
         final Path before = root.resolve("before");
         JournalFloorTest.copy(directory, before);
         try {
@@ -254,7 +271,7 @@ final class JournalLife implements AutoCloseable {
         if (Files.exists(path)) {
             try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
                 final long payload =
-                        SegmentLocator.offset(write.locator) + Integer.BYTES + JournalLimits.ACCEPTED_FIXED_LENGTH;
+                        SegmentLocator.offset(write.locator) + Integer.BYTES + JournalLimits.APPENDED_FIXED_LENGTH;
                 file.seek(payload);
                 final int bits = file.read();
                 file.seek(payload);
@@ -283,10 +300,17 @@ final class JournalLife implements AutoCloseable {
         final long recovered = journal.recovered().position();
         done.add("start generation=" + journal.generation() + " behind=" + recovered);
         writes.removeIf(write -> write.position > recovered);
+        batchEnds.tailMap(recovered, false).clear();
+        if (!batchEnds.isEmpty() && batchEnds.lastEntry().getValue() > recovered) {
+            throw new AssertionError("a batch is torn: batch=" + batchEnds.lastEntry() + " recovered=" + recovered);
+        }
         final List<String> expected = new ArrayList<>();
         for (int handle = 0; handle < fences.size(); handle++) {
             final Write last = last(handle);
             expected.add("r" + handle + " token=" + fences.get(handle) + (last == null ? "" : last));
+            final int counted = handle;
+            final List<Write> own = writes.stream().filter(write -> write.handle == counted).toList();
+            assertEquals("0.." + own.size() + "@" + (own.isEmpty() ? 0 : own.get(0).position), rig.offsets.get("r" + handle));
         }
         if (!expected.equals(rig.told)) {
             throw new AssertionError("expected=" + expected + " told=" + rig.told);

@@ -18,7 +18,7 @@ class JournalLivesTest {
     private static final long FROM = Long.getLong("lives.from", 4);
     private static final long COUNT = Long.getLong("lives.count", COUNT_OF_BUILD);
     private static final List<String> KINDS =
-            List.of("raise", "write", "sync", "checkpoint", "retain", "kill", "power", "broken", "cut", "start");
+            List.of("raise", "write", "batch", "sync", "checkpoint", "retain", "kill", "power", "broken", "cut", "start");
 
     @TempDir
     Path temporary;

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.checksum.Crc32c;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,6 +18,11 @@ final class JournalRig implements RecoveryHandler {
     private static final int SCRATCH_LENGTH = 64 << 10;
 
     final List<String> told = new ArrayList<>();
+
+    /** For each recovered name: offsetTrimmed..offsetNext@incarnation, and whether it is kept. */
+    final Map<String, String> offsets = new TreeMap<>();
+
+    boolean isNumbered;
     private final UnsafeBuffer scratch = new UnsafeBuffer(ByteBuffer.allocateDirect(SCRATCH_LENGTH));
     private final UnsafeBuffer nameBytes = new UnsafeBuffer(ByteBuffer.allocateDirect(256));
 
@@ -89,6 +96,39 @@ final class JournalRig implements RecoveryHandler {
         return journal.appender().appendAccepted(handle, token, sequence, crc, scratch, 0, bytes.length);
     }
 
+    /** Appends a batch of equal records, and returns its last position. */
+    long batch(
+            final Journal journal,
+            final int handle,
+            final long token,
+            final long sequenceFirst,
+            final int count,
+            final byte[] payload) {
+        beginBatch(journal, count, payload.length);
+        for (int i = 0; i < count; i++) {
+            inBatch(journal, handle, token, sequenceFirst + i, payload);
+        }
+        return journal.position();
+    }
+
+    void beginBatch(final Journal journal, final int count, final int recordLength) {
+        if (!journal.appender().hasRoomForBatch(count, count * recordLength)) {
+            while (journal.seal() > 0) {}
+            journal.tend(System.nanoTime());
+        }
+        journal.appender().beginBatch(count, count * recordLength, 0);
+    }
+
+    long inBatch(final Journal journal, final int handle, final long token, final long sequence, final byte[] bytes) {
+        scratch.putBytes(0, bytes);
+        final int crc = Crc32c.INSTANCE.compute(scratch.addressOffset(), 0, bytes.length);
+        return journal.appender().appendInBatch(handle, token, sequence, crc, scratch, 0, bytes.length);
+    }
+
+    void delete(final Journal journal, final int handle, final long token, final long sequence) {
+        journal.appender().appendAccepted(handle, token, sequence, -1, scratch, 0, 0);
+    }
+
     static DirectBuffer utf8(final String text) {
         return new UnsafeBuffer(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -100,6 +140,13 @@ final class JournalRig implements RecoveryHandler {
     @Override
     public void onRecovering() {
         told.clear();
+        offsets.clear();
+        isNumbered = false;
+    }
+
+    @Override
+    public void onNumbered() {
+        isNumbered = true;
     }
 
     @Override
@@ -109,5 +156,9 @@ final class JournalRig implements RecoveryHandler {
                 : " last=" + resource.lastToken() + "/" + resource.lastSequence() + " at " + resource.lastGeneration()
                         + "/" + resource.lastPosition();
         told.add(resource.nameText() + " token=" + resource.token() + last);
+        offsets.put(
+                resource.nameText(),
+                resource.offsetTrimmed() + ".." + resource.offsetNext() + "@" + resource.incarnation()
+                        + (resource.isKept() ? " kept" : ""));
     }
 }

@@ -121,6 +121,25 @@ class StockTailerTest {
         assertNull(JournalVerifier.verify(path).violation());
     }
 
+    @Test
+    void aTailerSeesABatchOnlyWhenItIsWhole() {
+        try (Journal journal = JournalRig.open(path);
+                ChronicleQueue queue = readOnlyQueue();
+                ExcerptTailer tailer = queue.createTailer()) {
+            rig.raise(journal, 0, "orders", 7);
+            assertEquals(3, readAll(tailer));
+            final byte[] payload = new byte[64 << 10];
+            rig.beginBatch(journal, 3, payload.length);
+            for (int sequence = 1; sequence <= 3; sequence++) {
+                assertEquals(0, readAll(tailer));
+                rig.inBatch(journal, 0, 7, sequence, payload);
+            }
+            assertEquals(3, readAll(tailer));
+            journal.appender().appendTrimmed(0, 7, 1);
+            assertEquals(1, readAll(tailer));
+        }
+    }
+
     private long writeUpToPageEnd(final Journal journal, final int skew) {
         rig.raise(journal, 0, "orders", 7);
         rig.write(journal, 0, 7, 1, "");
