@@ -31,6 +31,7 @@ import io.fencegate.app.request.ReadCommand;
 import io.fencegate.app.request.ReleaseCommand;
 import io.fencegate.app.request.RenewCommand;
 import io.fencegate.app.request.RevokeCommand;
+import io.fencegate.app.request.TrimCommand;
 import io.fencegate.app.request.WatchCommand;
 import io.fencegate.app.request.WriteCommand;
 import io.fencegate.app.server.CredentialsCommand;
@@ -128,6 +129,7 @@ public final class Fencegate extends RootCommand {
         commands.put("write", WriteCommand::new);
         commands.put("read", ReadCommand::new);
         commands.put("delete", DeleteCommand::new);
+        commands.put("trim", TrimCommand::new);
         commands.put(
                 "file",
                 terminal -> new CommandLine(new FileCommand())

@@ -90,6 +90,23 @@ public final class Formats {
         return number.longValue();
     }
 
+    /**
+     * Parses a record's offset.
+     *
+     * @param option the option's name, for the error message
+     * @param text in decimal
+     */
+    public static long parseOffset(final String option, final String text) {
+        final String digits = text.strip();
+        if (!digits.matches("[0-9]+") || new BigInteger(digits).bitLength() >= Long.SIZE) {
+            throw new CommandException(
+                    ExitCode.USAGE,
+                    "invalid offset: " + option + " " + text + "; expected a whole number from 0 to " + Long.MAX_VALUE
+                            + ", in digits only");
+        }
+        return Long.parseLong(digits);
+    }
+
     /** Formats a grant's token, with its term and serial unless it is external. */
     public static String token(final Grant grant) {
         return Issuer.isMark(grant.seal()) ? Long.toString(grant.token()) : token(grant.token());

@@ -56,7 +56,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  $ fencegate lock orders --ttl 30s -- sh -c 'date | fencegate write orders'",
-            "  ACCEPTED resource=orders token=3 (0/3) sequence=1 generation=1 position=7",
+            "  ACCEPTED resource=orders token=3 (0/3) sequence=1 generation=1 position=7 offset=2",
             "",
             "Exit codes: CMD's own, or 128+N if signal N killed it; 126 CMD is not executable;"
                     + " 127 CMD not found; 1 lease refused or lost, or wrong gateway; 2 invalid usage;"

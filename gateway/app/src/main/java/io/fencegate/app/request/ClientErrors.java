@@ -14,6 +14,7 @@ import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.OffsetMismatchException;
 import io.fencegate.client.error.RefusedException;
 import io.fencegate.client.error.StaleTokenException;
 import io.fencegate.client.error.WaitTimedOutException;
@@ -182,6 +183,9 @@ final class ClientErrors {
         if (refused.token() != 0) {
             Formats.putToken(details, refused.token());
         }
+        if (refused instanceof OffsetMismatchException mismatch) {
+            details.put("requestedOffset", mismatch.requestedOffset()).put("nextOffset", mismatch.nextOffset());
+        }
         final ExitCode exitCode = isTransient(refused.verdict()) ? ExitCode.NOT_REACHABLE : ExitCode.REFUSED;
         return new CommandException(exitCode, explain(refused.verdict()) + ": " + detailsOf(refused), details);
     }
@@ -207,6 +211,13 @@ final class ClientErrors {
             case STORAGE_FULL -> "the journal is out of disk space; free some and retry";
             case TOO_LARGE -> "the payload exceeds the gateway's payload.length.max; split it";
             case TRIMMED -> "the record was removed by retention";
+            case OFFSET_MISMATCH -> "the offset does not match the resource's next offset, so nothing was changed";
+            case HISTORY_CHANGED ->
+                "the resource was deleted, or the gateway has lost records that were already read;"
+                        + " read it again from its first offset";
+            case UNSUPPORTED ->
+                "the gateway does not have offsets, which this command needs; upgrade it"
+                        + " (a replicated gateway has them once every member is upgraded and running)";
             case LOGIN_REQUIRED -> "the gateway requires a login; pass --credentials";
             case WRONG_CREDENTIALS -> "the gateway login failed; check the name and secret in the --credentials file";
             case NOT_ALLOWED ->
@@ -309,10 +320,12 @@ final class ClientErrors {
     }
 
     private static CommandException inDoubt(final InDoubtException doubt) {
+        final boolean isTrim = doubt.sequenceLast() == 0;
         return new CommandException(
                 ExitCode.NOT_REACHABLE,
-                "in doubt: writes got no response, and a retry was refused: " + detailsOf(doubt)
-                        + "; check whether they were accepted with: fencegate audit",
+                "in doubt: " + (isTrim ? "a trim" : "writes") + " got no response, and a retry was refused: "
+                        + detailsOf(doubt) + "; check whether " + (isTrim ? "it was" : "they were")
+                        + " accepted with: fencegate audit",
                 Formats.putToken(
                                 new JsonObject()
                                         .put("inDoubt", true)

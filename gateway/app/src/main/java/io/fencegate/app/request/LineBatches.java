@@ -76,6 +76,14 @@ final class LineBatches implements Iterator<DirectBuffer> {
         return line;
     }
 
+    /** Like {@link #next()}, but returns the line as an array of its own. */
+    byte[] nextCopy() {
+        final DirectBuffer next = next();
+        final byte[] copy = new byte[next.capacity()];
+        next.getBytes(0, copy);
+        return copy;
+    }
+
     private void read() throws IOException {
         System.arraycopy(bytes, start, bytes, 0, limit - start);
         limit -= start;

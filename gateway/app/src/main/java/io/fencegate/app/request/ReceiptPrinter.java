@@ -25,6 +25,7 @@ final class ReceiptPrinter implements Consumer<Receipt> {
     private final Map<Verdict, byte[]> beforeSequence = new EnumMap<>(Verdict.class);
     private final byte[] beforeGeneration;
     private final byte[] beforePosition;
+    private final byte[] beforeOffset;
     private final byte[] lineEnd;
     private final PrintStream out;
     private int length;
@@ -37,6 +38,7 @@ final class ReceiptPrinter implements Consumer<Receipt> {
         }
         beforeGeneration = bytes(field("generation", isJson));
         beforePosition = bytes(field("position", isJson));
+        beforeOffset = bytes(field("offset", isJson));
         lineEnd = bytes(isJson ? "}\n" : "\n");
     }
 
@@ -45,6 +47,9 @@ final class ReceiptPrinter implements Consumer<Receipt> {
         put(beforeSequence.get(receipt.verdict()), receipt.sequence());
         put(beforeGeneration, receipt.generation());
         put(beforePosition, receipt.position());
+        if (receipt.offset() >= 0) {
+            put(beforeOffset, receipt.offset());
+        }
         put(lineEnd);
         count++;
     }

@@ -7,6 +7,8 @@ import io.fencegate.app.cli.JsonObject;
 import io.fencegate.app.cli.Terminal;
 import io.fencegate.client.FencedWriter;
 import io.fencegate.client.FencegateClient;
+import io.fencegate.client.Receipt;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Ticket;
@@ -39,10 +41,11 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  $ printf 'one\\ntwo\\n' | fencegate write orders --ticket \"$T\"",
-            "  ACCEPTED resource=orders token=1 (0/1) sequence=1 generation=1 position=3",
-            "  ACCEPTED resource=orders token=1 (0/1) sequence=2 generation=1 position=4",
+            "  ACCEPTED resource=orders token=1 (0/1) sequence=1 generation=1 position=3 offset=0",
+            "  ACCEPTED resource=orders token=1 (0/1) sequence=2 generation=1 position=4 offset=1",
             "",
-            "Exit codes: 0 all records written; 1 refused, for example STALE_TOKEN or BAD_SEAL;"
+            "Exit codes: 0 all records written; 1 refused, for example STALE_TOKEN, BAD_SEAL or"
+                    + " OFFSET_MISMATCH;"
                     + " 2 invalid usage or ticket; 3 gateway unreachable, or a write is in doubt;"
                     + " 4 the gateway lost acknowledged writes, or another writer used the ticket."
         })
@@ -63,7 +66,21 @@ public final class WriteCommand extends ClientCommand {
     @Option(names = "--keep-cr", description = "Keep the carriage return of a CRLF line end as part of the record.")
     private boolean keepsCr;
 
+    @Option(
+            names = "--if-next",
+            paramLabel = "N",
+            description = "Write only if the first record gets offset N; 0 means that the resource has no record."
+                    + " Otherwise write nothing, and report the next offset.")
+    private String ifNextText;
+
+    @Option(
+            names = "--atomic",
+            description = "Write all records or none: up to 1,000 records and 1 MiB. Reads the whole input first.")
+    private boolean isAtomic;
+
     private Grant grant;
+    private long ifNext = WireLimits.NO_OFFSET;
+    private List<byte[]> batch;
     private int payloadLengthMax;
 
     public WriteCommand(final Terminal terminal) {
@@ -77,6 +94,18 @@ public final class WriteCommand extends ClientCommand {
         for (final Path file : files) {
             if (!Files.isReadable(file) || Files.isDirectory(file)) {
                 throw new CommandException(ExitCode.USAGE, "not a readable file: --file " + file);
+            }
+        }
+        if (ifNextText != null) {
+            ifNext = Formats.parseOffset("--if-next", ifNextText);
+        }
+        if (isAtomic) {
+            // Before connecting, so that a refused input does not even raise the fence.
+            final AtomicInput input = new AtomicInput(name, tooLargeFields());
+            try {
+                batch = files.isEmpty() ? input.readLines(terminal().in(), keepsCr) : input.readFiles(files);
+            } catch (final IOException failure) {
+                throw unreadable(failure);
             }
         }
     }
@@ -99,13 +128,19 @@ public final class WriteCommand extends ClientCommand {
             reportIfHealed(writer.grant());
             payloadLengthMax = writer.payloadLengthMax();
             final ReceiptPrinter receipts = new ReceiptPrinter(terminal().out(), grant, json());
-            if (files.isEmpty()) {
+            if (isAtomic) {
+                writeBatch(writer, receipts);
+            } else if (files.isEmpty()) {
                 writeLines(writer, receipts);
             } else {
                 for (final Path file : files) {
-                    receipts.accept(writer.write(bytesOf(file)));
-                    receipts.flush();
+                    writeOne(writer, bytesOf(file), receipts);
                 }
+            }
+            if (receipts.count() == 0 && isConditional()) {
+                // Exit code 0 would pass for a condition that held.
+                throw new CommandException(
+                        ExitCode.USAGE, "--if-next needs a record to write, but the input was empty: resource=" + name);
             }
             if (receipts.count() == 0) {
                 terminal()
@@ -113,9 +148,17 @@ public final class WriteCommand extends ClientCommand {
                                 + ", and wrote nothing: the input was empty");
             }
             return ExitCode.DONE.code();
-        } catch (final IOException unreadable) {
-            throw new CommandException(ExitCode.USAGE, "cannot read the input: reason=" + unreadable.getMessage());
+        } catch (final IOException failure) {
+            throw unreadable(failure);
         }
+    }
+
+    private static CommandException unreadable(final IOException failure) {
+        return new CommandException(ExitCode.USAGE, "cannot read the input: reason=" + failure.getMessage());
+    }
+
+    private boolean isConditional() {
+        return ifNext != WireLimits.NO_OFFSET;
     }
 
     /** Prints the new ticket if healing has replaced the one that was given. */
@@ -135,8 +178,27 @@ public final class WriteCommand extends ClientCommand {
                 null);
     }
 
+    private void writeBatch(final FencedWriter writer, final ReceiptPrinter receipts) {
+        if (!batch.isEmpty()) {
+            final List<Receipt> all =
+                    isConditional() ? writer.writeAtomicIfNext(ifNext, batch) : writer.writeAtomic(batch);
+            all.forEach(receipts);
+            receipts.flush();
+        }
+    }
+
+    /** Only the first record carries the condition: nobody else can write between it and the others. */
+    private void writeOne(final FencedWriter writer, final byte[] record, final ReceiptPrinter receipts) {
+        final boolean hasCondition = isConditional() && receipts.count() == 0;
+        receipts.accept(hasCondition ? writer.writeIfNext(ifNext, record) : writer.write(record));
+        receipts.flush();
+    }
+
     private void writeLines(final FencedWriter writer, final ReceiptPrinter receipts) throws IOException {
         final LineBatches lines = new LineBatches(terminal().in(), payloadLengthMax, keepsCr);
+        if (isConditional() && lines.nextBatch()) {
+            writeOne(writer, lines.nextCopy(), receipts);
+        }
         while (lines.nextBatch()) {
             try {
                 writer.writeAll(lines, receipts);
@@ -165,7 +227,10 @@ public final class WriteCommand extends ClientCommand {
                 ExitCode.REFUSED,
                 "TOO_LARGE: a record exceeds the gateway's limit: resource=" + name + " " + what + " payloadLengthMax="
                         + payloadLengthMax + "; earlier records were written; split this one and send the rest again",
-                Formats.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token())
-                        .put("payloadLengthMax", payloadLengthMax));
+                tooLargeFields().put("payloadLengthMax", payloadLengthMax));
+    }
+
+    private JsonObject tooLargeFields() {
+        return Formats.putToken(new JsonObject().put("verdict", "TOO_LARGE").put("resource", name), grant.token());
     }
 }

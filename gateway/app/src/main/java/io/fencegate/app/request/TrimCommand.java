@@ -1,0 +1,63 @@
+package io.fencegate.app.request;
+
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.client.FencedWriter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code fencegate trim}: gives up a resource's records before an offset. */
+@Command(
+        name = "trim",
+        description = {
+            "Give up a resource's records before an offset, and keep the rest.",
+            "Reads from a lower offset are refused afterwards, and retention may remove those records. The resource"
+                    + " is marked as kept: retention no longer removes the others. --before 0 only marks it."
+                    + " A trim cannot be undone, and a lower one than before changes nothing.",
+            "",
+            "With a ticket or a token, trims as that holder. Otherwise acquires the lease for the trim;"
+                    + " if another client holds it, revoke it first."
+        },
+        footer = {
+            "",
+            "Example:",
+            "  $ fencegate trim orders --before 2",
+            "  TRIMMED resource=orders token=2 (0/2) before=2 nextOffset=5",
+            "",
+            "Exit codes: 0 trimmed; 1 refused, for example DENIED, STALE_TOKEN, or OFFSET_MISMATCH for an offset above"
+                    + " the next one; 2 invalid usage or ticket; 3 unreachable, or the trim is in doubt."
+        })
+public final class TrimCommand extends HolderCommand {
+    @Option(
+            names = "--before",
+            paramLabel = "N",
+            required = true,
+            description = "The lowest offset that stays readable; at most the next offset.")
+    private String beforeText;
+
+    private long before;
+
+    public TrimCommand(final Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected void prepare() {
+        before = Formats.parseOffset("--before", beforeText);
+        super.prepare();
+    }
+
+    @Override
+    void change(final FencedWriter writer) {
+        writer.trim(before);
+        print(
+                Formats.putToken(
+                                new JsonObject().put("verdict", "TRIMMED").put("resource", writer.resource()),
+                                writer.grant().token())
+                        .put("before", before)
+                        .put("nextOffset", writer.nextOffset()),
+                "TRIMMED resource=" + writer.resource() + " token=" + Formats.token(writer.grant()) + " before="
+                        + before + " nextOffset=" + writer.nextOffset());
+    }
+}
