@@ -16,6 +16,7 @@ public abstract class PackedList {
 
     private final int headLength;
     private DirectBuffer buffer;
+    private int start;
     private int entry;
     private int next;
     private int limit;
@@ -32,6 +33,7 @@ public abstract class PackedList {
      */
     public final int wrap(final DirectBuffer buffer, final int offset, final int length) {
         this.buffer = buffer;
+        start = offset;
         next = offset;
         limit = offset;
         bodiesLength = 0;
@@ -54,6 +56,11 @@ public abstract class PackedList {
         limit = end;
         bodiesLength = length - count * headLength;
         return count;
+    }
+
+    /** Moves before the first entry again. */
+    public final void rewind() {
+        next = start;
     }
 
     /** Moves to the next entry, and returns false if there is none. */

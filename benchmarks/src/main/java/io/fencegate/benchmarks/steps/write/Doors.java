@@ -1,6 +1,7 @@
 package io.fencegate.benchmarks.steps.write;
 
 import io.aeron.ExclusivePublication;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.fencegate.client.gateway.GatewaySession;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.journal.Journal;
@@ -34,7 +35,7 @@ final class Doors {
             CLIENT = MethodHandles.privateLookupIn(GatewaySession.class, MethodHandles.lookup());
             final MethodType onMessage = MethodType.methodType(
                     void.class, Session.class, DirectBuffer.class, int.class, int.class, int.class);
-            ON_MESSAGE = LINE.findVirtual(line("RequestDecoder"), "onMessage", onMessage)
+            ON_MESSAGE = LINE.findVirtual(line("RequestDecoder"), "onMessage", onMessage.changeReturnType(Action.class))
                     .asType(onMessage.insertParameterTypes(0, Object.class));
             final MethodType write = MethodType.methodType(
                     long.class, int.class, long.class, long.class, int.class, DirectBuffer.class, int.class, int.class);

@@ -12,9 +12,9 @@ package io.fencegate.core.fence;
  * 16|          lastToken           |         lastSequence         |  the last accepted record,
  *   +------------------------------+------------------------------+
  * 32|         lastPosition         |         lastLocator          |  all 0 if there is none
- *   +------------------------------+---------------+--------------+
- * 48|        lastGeneration        |lastPayloadCrc |  runningCrc  |
- *   +------------------------------+---------------+--------------+
+ *   +---------------+--------------+---------------+--------------+
+ * 48|lastGeneration |  offsetBase  |lastPayloadCrc |  runningCrc  |
+ *   +---------------+--------------+---------------+--------------+
  * </pre>
  */
 final class FenceSlotDescriptor {
@@ -32,9 +32,19 @@ final class FenceSlotDescriptor {
 
     static final int LAST_LOCATOR_OFFSET = LAST_POSITION_OFFSET + Long.BYTES;
 
+    /** An int is enough, because session numbers limit the generation to that. */
     static final int LAST_GENERATION_OFFSET = LAST_LOCATOR_OFFSET + Long.BYTES;
 
-    static final int LAST_PAYLOAD_CRC_OFFSET = LAST_GENERATION_OFFSET + Long.BYTES;
+    /**
+     * The next offset minus the last sequence under the fence's token, or {@link #OFFSET_BASE_LARGE}. Only a raise or a
+     * deletion changes it.
+     */
+    static final int OFFSET_BASE_OFFSET = LAST_GENERATION_OFFSET + Integer.BYTES;
+
+    /** In place of an offset base that does not fit an int, and is stored outside the slot. */
+    static final int OFFSET_BASE_LARGE = Integer.MIN_VALUE;
+
+    static final int LAST_PAYLOAD_CRC_OFFSET = OFFSET_BASE_OFFSET + Integer.BYTES;
 
     /** The CRC over the payload CRCs of the writes under the fence's token. */
     static final int RUNNING_CRC_OFFSET = LAST_PAYLOAD_CRC_OFFSET + Integer.BYTES;

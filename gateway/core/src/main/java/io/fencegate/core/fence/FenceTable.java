@@ -16,7 +16,8 @@ import org.agrona.MutableDirectBuffer;
  * from then on names that are not in the table need a higher token than it had. So the tokens of a handle rise across
  * names too. An operator can also set a token floor for all resources, after fences were lost.
  *
- * <p>Only {@link #raise} may allocate, when it compacts the names. Not thread-safe.
+ * <p>Only {@link #raise} may allocate, when it compacts the names, and it or a deletion once for a resource that has had
+ * two billion writes. Not thread-safe.
  */
 public interface FenceTable extends AutoCloseable {
     /** The value that means no handle. */
@@ -153,6 +154,22 @@ public interface FenceTable extends AutoCloseable {
 
     /** Returns the last accepted sequence under the fence's token, or 0 if there is none. */
     long sequenceLast(int handle);
+
+    /**
+     * Returns whether the offsets are final. They are not on a member of a replicated gateway until a leader has
+     * assigned them. By default a table has no offsets.
+     */
+    default boolean isNumbered() {
+        return false;
+    }
+
+    /**
+     * Returns the offset of the resource's next record: the number of its writes since its last deletion, under any
+     * token. By default -1, for a table that has no offsets.
+     */
+    default long offsetNext(final int handle) {
+        return -1;
+    }
 
     /** Returns the CRC-32C over the payload CRCs of the writes under the fence's token, or 0 if there are none. */
     int runningCrc(int handle);

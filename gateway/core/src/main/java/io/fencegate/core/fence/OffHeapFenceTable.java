@@ -6,6 +6,8 @@ import static io.fencegate.core.fence.FenceSlotDescriptor.LAST_PAYLOAD_CRC_OFFSE
 import static io.fencegate.core.fence.FenceSlotDescriptor.LAST_POSITION_OFFSET;
 import static io.fencegate.core.fence.FenceSlotDescriptor.LAST_SEQUENCE_OFFSET;
 import static io.fencegate.core.fence.FenceSlotDescriptor.LAST_TOKEN_OFFSET;
+import static io.fencegate.core.fence.FenceSlotDescriptor.OFFSET_BASE_LARGE;
+import static io.fencegate.core.fence.FenceSlotDescriptor.OFFSET_BASE_OFFSET;
 import static io.fencegate.core.fence.FenceSlotDescriptor.OWNER_OFFSET;
 import static io.fencegate.core.fence.FenceSlotDescriptor.RUNNING_CRC_OFFSET;
 import static io.fencegate.core.fence.FenceSlotDescriptor.SLOT_LENGTH;
@@ -16,6 +18,7 @@ import io.fencegate.core.grant.PayloadCrc;
 import io.fencegate.core.grant.Verdict;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
+import org.agrona.collections.Long2LongHashMap;
 
 /**
  * The off-heap {@link FenceTable}. One fixed allocation holds a cache line per resource ({@link FenceSlotDescriptor}),
@@ -36,11 +39,18 @@ public final class OffHeapFenceTable implements FenceTable {
     private final FenceArena arena;
     private final NameIndex index;
     private final PayloadCrc payloadCrc = new PayloadCrc();
+
+    /** By handle. It stays small, because a resource needs two billion writes to get an entry. */
+    private final Long2LongHashMap largeOffsetBases = new Long2LongHashMap(0);
+
     private boolean isClosed;
     private boolean isOpened;
     private int size;
     private long floor;
     private long reclaimedToken;
+
+    /** Null while the table is numbered. */
+    private ProvisionalOffsets provisional;
 
     /** Vacant handles form a list, linked through the field that otherwise holds the clientId. */
     private int vacantFirst = NO_HANDLE;
@@ -122,6 +132,7 @@ public final class OffHeapFenceTable implements FenceTable {
 
     private int grant(final int handle, final OpenRequest request) {
         final long slot = slot(handle);
+        putOffsetBase(handle, offsetNext(handle));
         UnsafeApi.putLong(slot + TOKEN_OFFSET, request.token());
         UnsafeApi.putLong(slot + OWNER_OFFSET, NO_SESSION);
         UnsafeApi.putInt(slot + RUNNING_CRC_OFFSET, 0);
@@ -130,7 +141,8 @@ public final class OffHeapFenceTable implements FenceTable {
     }
 
     /**
-     * Restores a resource's saved state, without an owner. Resources must be restored in handle order.
+     * Restores a resource's saved state, without an owner. Resources must be restored in handle order. Call
+     * {@link #assignOffsets} next.
      *
      * @param fence the resource's name and the grant that raised its fence
      * @param lastToken the token of the last accepted record, or 0 if there is none
@@ -197,6 +209,7 @@ public final class OffHeapFenceTable implements FenceTable {
         UnsafeApi.setMemory(slot(handle), SLOT_LENGTH, (byte) 0);
         UnsafeApi.putLong(slot(handle) + TOKEN_OFFSET, token);
         arena.vacate(handle);
+        assignOffsets(handle, 0, 0);
         arena.grant(handle, vacantFirst, 0);
         vacantFirst = handle;
     }
@@ -252,6 +265,9 @@ public final class OffHeapFenceTable implements FenceTable {
         floor = source.floor;
         reclaimedToken = source.reclaimedToken;
         vacantFirst = source.vacantFirst;
+        largeOffsetBases.clear();
+        source.largeOffsetBases.forEachLong(largeOffsetBases::put);
+        provisional = source.provisional == null ? null : source.provisional.copy();
     }
 
     private static void putLastRecord(
@@ -260,7 +276,7 @@ public final class OffHeapFenceTable implements FenceTable {
         UnsafeApi.putLong(slot + LAST_SEQUENCE_OFFSET, sequence);
         UnsafeApi.putLong(slot + LAST_POSITION_OFFSET, record.position());
         UnsafeApi.putLong(slot + LAST_LOCATOR_OFFSET, record.locator());
-        UnsafeApi.putLong(slot + LAST_GENERATION_OFFSET, record.generation());
+        UnsafeApi.putInt(slot + LAST_GENERATION_OFFSET, Math.toIntExact(record.generation()));
         UnsafeApi.putInt(slot + LAST_PAYLOAD_CRC_OFFSET, payloadCrc);
     }
 
@@ -346,6 +362,55 @@ public final class OffHeapFenceTable implements FenceTable {
         final int runningCrc = UnsafeApi.getInt(slot + RUNNING_CRC_OFFSET);
         putLastRecord(slot, token, sequence, payloadCrc, record);
         UnsafeApi.putInt(slot + RUNNING_CRC_OFFSET, PayloadCrc.fold(runningCrc, payloadCrc));
+        if (record.isDeletion()) {
+            assignOffsets(handle, 0, 0);
+        }
+    }
+
+    @Override
+    public boolean isNumbered() {
+        return provisional == null;
+    }
+
+    /** Sets whether the offsets are final. In a new table they are. */
+    public void isNumbered(final boolean isNumbered) {
+        if (isNumbered != isNumbered()) {
+            provisional = isNumbered ? null : new ProvisionalOffsets();
+        }
+    }
+
+    @Override
+    public long offsetNext(final int handle) {
+        final int base = UnsafeApi.getInt(slot(handle) + OFFSET_BASE_OFFSET);
+        return sequenceLast(handle) + (base == OFFSET_BASE_LARGE ? largeOffsetBases.get(handle) : base);
+    }
+
+    private void putOffsetBase(final int handle, final long base) {
+        final boolean isLarge = base <= OFFSET_BASE_LARGE || base > Integer.MAX_VALUE;
+        UnsafeApi.putInt(slot(handle) + OFFSET_BASE_OFFSET, isLarge ? OFFSET_BASE_LARGE : (int) base);
+        if (isLarge) {
+            largeOffsetBases.put(handle, base);
+        } else {
+            largeOffsetBases.remove(handle);
+        }
+    }
+
+    /** Returns what {@link #assignOffsets} stored since the last deletion, or 0 if the table is numbered. */
+    public long provisionalOffsetTrimmed(final int handle) {
+        return provisional == null ? 0 : provisional.trimmed(handle);
+    }
+
+    /**
+     * Sets a resource's offsets, as recovered from the journal or assigned by a leader.
+     *
+     * @param offsetTrimmed the lowest offset that may be read; stored only while the table is not numbered
+     * @param offsetNext the offset of the next record
+     */
+    public void assignOffsets(final int handle, final long offsetTrimmed, final long offsetNext) {
+        putOffsetBase(handle, offsetNext - sequenceLast(handle));
+        if (provisional != null) {
+            provisional.trimmed(handle, offsetTrimmed);
+        }
     }
 
     @Override
@@ -439,7 +504,7 @@ public final class OffHeapFenceTable implements FenceTable {
     public void lastRecord(final int handle, final RecordRef record) {
         final long slot = slot(handle);
         record.set(
-                UnsafeApi.getLong(slot + LAST_GENERATION_OFFSET),
+                UnsafeApi.getInt(slot + LAST_GENERATION_OFFSET),
                 UnsafeApi.getLong(slot + LAST_POSITION_OFFSET),
                 UnsafeApi.getLong(slot + LAST_LOCATOR_OFFSET));
     }

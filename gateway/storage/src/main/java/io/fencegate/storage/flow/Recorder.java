@@ -1,7 +1,9 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.storage.session.BatchHeader;
 import io.fencegate.storage.session.SessionIdentity;
 
 /**
@@ -9,6 +11,16 @@ import io.fencegate.storage.session.SessionIdentity;
  * durable only when {@link SyncProgress} reports it. Event loop only; any exception stops the gateway.
  */
 public interface Recorder {
+    /** Whether a batch fits. */
+    enum Room {
+        /** It can be appended now. */
+        AVAILABLE,
+        /** Space is being prepared, so the request stays unread. */
+        SOON,
+        /** No more space is coming, so the request is refused. */
+        NONE
+    }
+
     /** Called at the start of each duty cycle, with the timestamp for its records in nanoseconds since the epoch. */
     void onDutyCycle(long epochNs);
 
@@ -40,6 +52,27 @@ public interface Recorder {
 
     /** Journals an accepted write, which is valid only during the call. Returns the record's position. */
     long appendAccepted(WriteRequest write);
+
+    /** Returns whether a batch of {@code count} records, with this many payload bytes in all, fits. */
+    default Room roomForBatch(final int count, final int payloadLength) {
+        return Room.NONE;
+    }
+
+    /**
+     * Journals all records of an accepted batch at consecutive positions, so that none is ever stored without the
+     * others. The arguments are valid only during the call.
+     *
+     * @param records of the whole batch, positioned before the first one
+     * @return the last record's position
+     */
+    default long appendBatch(final BatchHeader batch, final AppendRecords records) {
+        throw new UnsupportedOperationException("this recorder stores no batches");
+    }
+
+    /** Journals a trim, which may use the reserve for fences. Returns the record's position. */
+    default long appendTrimmed(final int handle, final long token, final long offsetBefore) {
+        throw new UnsupportedOperationException("this recorder stores no trims");
+    }
 
     /** Journals a raised fence without a label or principal. {@link #logFence} follows. */
     void appendFenceRaised(int handle, OpenRequest open);

@@ -5,6 +5,7 @@ import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.storage.session.Answer;
+import io.fencegate.storage.session.BatchHeader;
 import io.fencegate.storage.session.PendingWrite;
 import io.fencegate.storage.session.RefusalLimit;
 import io.fencegate.storage.session.Session;
@@ -54,23 +55,34 @@ final class RefusalAudit {
 
     /** Journals an open that was overtaken by another while its fence was being synced. */
     void onOvertakenOpen(final Session session, final Answer response, final int handle) {
-        if (!mayJournal(response.verdict(), handle, 0)) {
-            return;
-        }
-        refusal.request(response.verdict(), response.token(), 0, session.clientId())
-                .resource(handle, fences.tokenLeast(handle));
-        append(session, handle);
+        refusal.request(response.verdict(), response.token(), 0, session.clientId());
+        appendIfAllowed(session, handle);
     }
 
     void onWrite(final Verdict verdict, final Session session, final WriteRequest write) {
-        final int handle = write.handle();
-        if (!mayJournal(verdict, handle, 0)) {
-            return;
-        }
         refusal.request(verdict, write.token(), write.sequence(), session.clientId())
-                .payload(write.payloadLength(), write.payloadCrc())
-                .resource(handle, fences.tokenLeast(handle));
-        append(session, handle);
+                .payload(write.payloadLength(), write.payloadCrc());
+        appendIfAllowed(session, write.handle());
+    }
+
+    /** Journals a batch as one write, with its first sequence, its whole length and its last record's checksum. */
+    void onBatch(final Verdict verdict, final Session session, final BatchHeader batch, final int lastPayloadCrc) {
+        refusal.request(verdict, batch.token(), batch.sequence(), session.clientId())
+                .payload(batch.payloadLength(), lastPayloadCrc);
+        appendIfAllowed(session, batch.handle());
+    }
+
+    /** Journals a trim like an open: without a sequence or a payload. */
+    void onTrim(final Verdict verdict, final Session session, final TrimRequest trim) {
+        refusal.request(verdict, trim.token(), 0, session.clientId());
+        appendIfAllowed(session, trim.handle());
+    }
+
+    private void appendIfAllowed(final Session session, final int handle) {
+        if (mayJournal(refusal.verdict(), handle, 0)) {
+            refusal.resource(handle, fences.tokenLeast(handle));
+            append(session, handle);
+        }
     }
 
     private boolean mayJournal(final Verdict verdict, final int handle, final int nameLength) {

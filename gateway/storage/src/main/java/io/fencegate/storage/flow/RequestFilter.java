@@ -11,15 +11,18 @@ public enum RequestFilter {
     /** Every request. */
     ALL,
 
-    /** Every request except a write. */
+    /** Every request except a write, an append or a trim. */
     NO_WRITE,
 
-    /** Every request except a write or an open, because the reserve for fences is used up too. */
+    /** Not even an open, because the reserve for fences is used up too. */
     NO_RECORD;
 
     /** Returns false if a request of this template, and so all later ones of its session, must stay unread. */
     public boolean accepts(final int templateId) {
-        return this == ALL
-                || templateId != WireTemplates.WRITE && (this == NO_WRITE || templateId != WireTemplates.OPEN);
+        return switch (templateId) {
+            case WireTemplates.WRITE, WireTemplates.APPEND, WireTemplates.TRIM -> this == ALL;
+            case WireTemplates.OPEN -> this != NO_RECORD;
+            default -> true;
+        };
     }
 }

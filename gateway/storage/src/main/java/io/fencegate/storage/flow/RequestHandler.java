@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
  * Handles decoded requests, on the event loop. Arguments are not validated yet, and buffers and request objects are
  * valid only during the call.
  *
- * <p>The session has room for one response. A hello, open, write, read or malformed message always queues one; the
- * other requests do so only if they are refused.
+ * <p>The session has room for one response. A hello, open, write, trim, read, malformed message or last part of a
+ * batch always queues one; the other requests do so only if they are refused.
  */
 public interface RequestHandler {
     /**
@@ -51,6 +51,28 @@ public interface RequestHandler {
      * Handles a write. If its payload is longer than any that can be accepted, the buffer holds only its first part.
      */
     void onWrite(Session session, WriteRequest write);
+
+    /** Handles a client's request for the responses that carry offsets. By default it is refused as malformed. */
+    default void onUseOffsets(final Session session) {
+        onMalformed(session, 0, WireTemplates.USE_OFFSETS);
+    }
+
+    /**
+     * Handles one part of a batch. By default it is refused as malformed. If the batch {@linkplain
+     * AppendRequest#isLongerThanRecord() is long}, the caller must end its poll, because {@link
+     * GatewayRules#recordsMax()} may have fallen by more than one.
+     *
+     * @return false if the part has to wait for memory or space, and must be passed again before any later request
+     */
+    default boolean onAppend(final Session session, final AppendRequest part) {
+        onMalformed(session, 0, WireTemplates.APPEND);
+        return true;
+    }
+
+    /** Handles a trim. By default it is refused as malformed. */
+    default void onTrim(final Session session, final TrimRequest trim) {
+        onMalformed(session, 0, WireTemplates.TRIM);
+    }
 
     /**
      * Handles a holder's notice that it no longer uses a resource that it opened with this token. By default it does

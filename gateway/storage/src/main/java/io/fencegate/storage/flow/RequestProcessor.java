@@ -18,22 +18,23 @@ import io.fencegate.storage.session.SessionNumbers;
 import io.fencegate.storage.session.SessionState;
 import io.fencegate.storage.session.Sessions;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Decides each request: reserves a response slot, checks the fence, appends the record, updates the fence table and
  * queues the response. A session sends one hello first; anything out of that order is malformed.
  *
- * <p>Runs on the event loop and does not allocate.
+ * <p>Runs on the event loop, and does not allocate after warm-up.
  */
 final class RequestProcessor implements RequestHandler {
     private final RecordRef record = new RecordRef();
-    private final UnsafeBuffer name = new UnsafeBuffer(new byte[ResourceName.LENGTH_MAX]);
     private final Sessions sessions;
     private final SessionNumbers numbers;
     private final FenceTable fences;
     private final Partition partition;
     private final OpenFlow opens;
+    private final WriteCheck writes;
+    private final AppendFlow appends;
+    private final TrimFlow trims;
     private final Recorder recorder;
     private final RefusalAudit refusals;
     private final Tally counters;
@@ -51,8 +52,15 @@ final class RequestProcessor implements RequestHandler {
         fences = context.fences();
         partition = context.scope().partition();
         opens = new OpenFlow(context, sessions, proof, refusals);
+        writes = new WriteCheck(fences, sessions, opens);
+        appends = new AppendFlow(context, writes, refusals, counters);
+        trims = new TrimFlow(context, writes, refusals);
         recorder = context.recorder();
         numbers = new SessionNumbers(recorder.generation());
+    }
+
+    void onDutyCycle(final long nowNs) {
+        appends.onDutyCycle(nowNs);
     }
 
     @Override
@@ -128,7 +136,7 @@ final class RequestProcessor implements RequestHandler {
         if (verdict == Verdict.ACCEPTED) {
             accept(response, write);
         } else if (verdict == Verdict.DUPLICATE) {
-            acceptDuplicate(response, write);
+            writes.duplicate(response, write.handle(), write.token(), write.sequence());
         } else {
             refuseWrite(session, response, verdict, write);
         }
@@ -137,8 +145,36 @@ final class RequestProcessor implements RequestHandler {
     }
 
     @Override
+    public void onUseOffsets(final Session session) {
+        if (!refusesBeforeHello(session, WireTemplates.USE_OFFSETS)) {
+            session.useOffsets();
+        }
+    }
+
+    @Override
+    public boolean onAppend(final Session session, final AppendRequest part) {
+        if (refusesBeforeHello(session, WireTemplates.APPEND)) {
+            return true;
+        }
+        if (!AppendFlow.isConsistent(session.batch(), part)) {
+            appends.drop(session);
+            onMalformed(session, 0, WireTemplates.APPEND);
+            return true;
+        }
+        return appends.tryPart(session, part);
+    }
+
+    @Override
+    public void onTrim(final Session session, final TrimRequest trim) {
+        if (!refusesBeforeHello(session, WireTemplates.TRIM)) {
+            counters.count(trims.onTrim(session, session.answers().reserve(), trim));
+            session.answers().add();
+        }
+    }
+
+    @Override
     public void onClose(final Session session, final int handle, final long token) {
-        if (!refusesBeforeHello(session, WireTemplates.CLOSE) && isKnown(handle)) {
+        if (!refusesBeforeHello(session, WireTemplates.CLOSE) && writes.isKnown(handle)) {
             opens.onClose(session, handle, token);
         }
     }
@@ -168,11 +204,11 @@ final class RequestProcessor implements RequestHandler {
         final Verdict refusal;
         if (session.answers().isFull()) {
             refusal = Verdict.OVERLOADED;
-        } else if (isReassigned(session, handle)) {
+        } else if (writes.isReassigned(session, handle)) {
             // UNKNOWN_RESOURCE would claim that the resource has no record.
             refusal = Verdict.NOT_OPEN;
         } else {
-            refusal = mayAccess(session, handle) ? null : Verdict.NOT_ALLOWED;
+            refusal = writes.mayAccess(session, handle) ? null : Verdict.NOT_ALLOWED;
         }
         respondToRead(session, correlationId, WireTemplates.READ_BY_HANDLE, refusal, handle);
     }
@@ -186,7 +222,7 @@ final class RequestProcessor implements RequestHandler {
         final Answer response = session.answers().reserve();
         if (refusal != null) {
             refuseRequest(session, response, refusal, correlationId, templateId);
-        } else if (!isKnown(handle)) {
+        } else if (!writes.isKnown(handle)) {
             refuseRequest(session, response, Verdict.UNKNOWN_RESOURCE, correlationId, templateId);
         } else if (fences.lastToken(handle) == 0) {
             refuseRequest(session, response, Verdict.NO_RECORD, correlationId, templateId);
@@ -243,42 +279,7 @@ final class RequestProcessor implements RequestHandler {
     }
 
     private Verdict decideWrite(final Session session, final WriteRequest write) {
-        if (!opens.isWellFormed(write.token()) || write.sequence() <= 0) {
-            return Verdict.MALFORMED;
-        }
-        if (session.answers().isFull()) {
-            return Verdict.OVERLOADED;
-        }
-        final boolean hasRoom = recorder.hasRoom(write.payloadLength());
-        Verdict verdict = fences.checkWrite(session.number(), write, hasRoom);
-        if (verdict == Verdict.NOT_OWNER && !sessions.isEstablished(fences.owner(write.handle()))) {
-            // A session may end while it owns a million resources, so each is disowned only on demand.
-            fences.disown(write.handle(), fences.owner(write.handle()));
-            verdict = fences.checkWrite(session.number(), write, hasRoom);
-        }
-        if (verdict.isSuccess()) {
-            return verdict;
-        }
-        if (isReassigned(session, write.handle()) && write.token() <= fences.reclaimedToken()) {
-            // It may be meant for the handle's earlier resource. The client opens by name, and gets the exact verdict.
-            return Verdict.UNKNOWN_RESOURCE;
-        }
-        return mayAccess(session, write.handle()) ? verdict : Verdict.NOT_ALLOWED;
-    }
-
-    /** Whether a handle may name another resource than the session believes. */
-    private boolean isReassigned(final Session session, final int handle) {
-        return isKnown(handle) && fences.incarnation(handle) != 0 && fences.owner(handle) != session.number();
-    }
-
-    /** A refusal must not reveal a resource's state or holder to a session that may not open it. */
-    private boolean mayAccess(final Session session, final int handle) {
-        return session.mayUseAll() || !isKnown(handle) || session.mayUse(name, 0, fences.copyName(handle, name, 0));
-    }
-
-    /** Returns whether a handle, which a client may have made up, has ever been assigned. */
-    private boolean isKnown(final int handle) {
-        return handle >= 0 && handle < fences.size();
+        return writes.decide(session, write, recorder.hasRoom(write.payloadLength()));
     }
 
     private void accept(final Answer response, final WriteRequest write) {
@@ -293,29 +294,11 @@ final class RequestProcessor implements RequestHandler {
         response.record().set(record.generation(), position, record.locator());
     }
 
-    private void acceptDuplicate(final Answer response, final WriteRequest write) {
-        fences.lastRecord(write.handle(), record);
-        response.writeAccepted(Verdict.DUPLICATE, write.handle(), write.token(), write.sequence(), record.position());
-        if (write.sequence() == fences.sequenceLast(write.handle())) {
-            response.record().set(record.generation(), record.position(), record.locator());
-        }
-    }
-
     private void refuseWrite(
             final Session session, final Answer response, final Verdict verdict, final WriteRequest write) {
         response.writeRefused(verdict, write.handle(), write.token(), write.sequence());
-        if (verdict == Verdict.STALE_TOKEN || verdict == Verdict.NOT_OPEN) {
-            final long fence = fences.tokenLeast(write.handle());
-            if (fence != write.token()) {
-                final boolean isFloor = fence != fences.token(write.handle());
-                response.writeExpected(fence, isFloor ? 0 : fences.clientId(write.handle()), 0);
-            }
-        } else if (verdict == Verdict.SEQUENCE_GAP) {
-            response.writeExpected(0, 0, fences.sequenceLast(write.handle()) + 1);
-        }
-        if (verdict.isAudited()) {
-            refusals.onWrite(verdict, session, write);
-        }
+        writes.explain(response, write.handle(), write.token());
+        refusals.onWrite(verdict, session, write);
     }
 
     private void refuseRequest(

@@ -48,6 +48,7 @@ public final class ServingRules implements GatewayRules, Outlet {
     @Override
     public void onTurn(final long nowNs, final long epochNs) {
         refusals.onDutyCycle(nowNs);
+        processor.onDutyCycle(nowNs);
         recorder.onDutyCycle(epochNs);
     }
 

@@ -12,7 +12,8 @@ public interface SessionConnection {
 
     /**
      * Passes requests to {@link DutyCycle#requests()}. It stops at a request, and leaves it unread, if
-     * {@link Session#isRead()} is false or the filter does not accept it.
+     * {@link Session#isRead()} is false or the filter does not accept it. See also
+     * {@link RequestHandler#onAppend}.
      *
      * @param limit the maximum number of fragments
      * @param filter the requests that may be read now

@@ -84,8 +84,7 @@ final class ClientConnection extends FrameReader implements SessionConnection {
         }
         final boolean isWhole = (header.flags() & FrameDescriptor.UNFRAGMENTED) == FrameDescriptor.UNFRAGMENTED;
         if (isWhole && filter == RequestFilter.ALL && assembler.isEmpty() && session.isRead()) {
-            decoder.onMessage(session, buffer, offset, length, length);
-            return Action.CONTINUE;
+            return decoder.onMessage(session, buffer, offset, length, length);
         }
         return assembler.onFragment(buffer, offset, length, header);
     }

@@ -1,5 +1,6 @@
 package io.fencegate.storage.line;
 
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.journal.Journal;
@@ -9,6 +10,7 @@ import io.fencegate.storage.durability.AppendedPosition;
 import io.fencegate.storage.flow.Recorder;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.flow.SyncProgress;
+import io.fencegate.storage.session.BatchHeader;
 import io.fencegate.storage.session.SessionIdentity;
 
 /** Connects the fencing rules to a single gateway's journal and fence log. Event loop only; does not allocate. */
@@ -72,6 +74,37 @@ final class JournalRecorder implements Recorder, SyncProgress {
                 write.payloadBuffer(),
                 write.payloadOffset(),
                 write.payloadLength());
+    }
+
+    @Override
+    public Room roomForBatch(final int count, final int payloadLength) {
+        // Read first: a disk that has space again has a segment by then.
+        final boolean isDiskFull = journal.isDiskFull();
+        if (appender.hasRoomForBatch(count, payloadLength)) {
+            return Room.AVAILABLE;
+        }
+        return isDiskFull ? Room.NONE : Room.SOON;
+    }
+
+    @Override
+    public long appendBatch(final BatchHeader batch, final AppendRecords records) {
+        appender.beginBatch(batch.count(), batch.payloadLength(), batch.flags());
+        for (long sequence = batch.sequence(); records.next(); sequence++) {
+            appender.appendInBatch(
+                    batch.handle(),
+                    batch.token(),
+                    sequence,
+                    records.payloadCrc(),
+                    records.buffer(),
+                    records.payloadOffset(),
+                    records.payloadLength());
+        }
+        return appender.position();
+    }
+
+    @Override
+    public long appendTrimmed(final int handle, final long token, final long offsetBefore) {
+        return appender.appendTrimmed(handle, token, offsetBefore);
     }
 
     @Override

@@ -58,9 +58,9 @@ final class RequestAssembler implements ControlledFragmentHandler {
         if (isBroken) {
             onBroken(buffer, offset, isEnd);
         } else if (isBegin && isEnd) {
-            decoder.onMessage(session, buffer, offset, length, length);
+            return decoder.onMessage(session, buffer, offset, length, length);
         } else {
-            onPart(buffer, offset, length, isBegin, isEnd);
+            return onPart(buffer, offset, length, isBegin, isEnd);
         }
         return Action.CONTINUE;
     }
@@ -88,7 +88,7 @@ final class RequestAssembler implements ControlledFragmentHandler {
         }
     }
 
-    private void onPart(
+    private Action onPart(
             final DirectBuffer buffer, final int offset, final int length, final boolean isBegin, final boolean isEnd) {
         if (isBegin) {
             if (message.capacity() == 0) {
@@ -99,11 +99,16 @@ final class RequestAssembler implements ControlledFragmentHandler {
         }
         final int kept = Math.min(length, messageLengthMax - this.length);
         message.putBytes(this.length, buffer, offset, kept);
-        this.length += kept;
         // Saturate, so that an endless message cannot overflow to a valid length.
-        lengthSent = (int) Math.min(Integer.MAX_VALUE, (long) lengthSent + length);
-        if (isEnd) {
-            decoder.onMessage(session, message, 0, this.length, lengthSent);
+        final int sent = (int) Math.min(Integer.MAX_VALUE, (long) lengthSent + length);
+        final Action action = isEnd ? decoder.onMessage(session, message, 0, this.length + kept, sent) : Action.CONTINUE;
+        if (action == Action.ABORT) {
+            // This fragment arrives again.
+            isAssembling = true;
+        } else {
+            this.length += kept;
+            lengthSent = sent;
         }
+        return action;
     }
 }

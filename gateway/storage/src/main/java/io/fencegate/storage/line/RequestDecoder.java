@@ -1,8 +1,10 @@
 package io.fencegate.storage.line;
 
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.fencegate.codecs.SchemaHistory;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.WireTemplates;
+import io.fencegate.codecs.wire.AppendDecoder;
 import io.fencegate.codecs.wire.CloseDecoder;
 import io.fencegate.codecs.wire.GoodbyeDecoder;
 import io.fencegate.codecs.wire.HelloDecoder;
@@ -16,10 +18,14 @@ import io.fencegate.codecs.wire.PendingWriteDecoder;
 import io.fencegate.codecs.wire.PinDecoder;
 import io.fencegate.codecs.wire.ReadByHandleDecoder;
 import io.fencegate.codecs.wire.ReadDecoder;
+import io.fencegate.codecs.wire.TrimDecoder;
+import io.fencegate.codecs.wire.UseOffsetsDecoder;
 import io.fencegate.codecs.wire.WriteDecoder;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.storage.flow.AppendRequest;
 import io.fencegate.storage.flow.RequestHandler;
+import io.fencegate.storage.flow.TrimRequest;
 import io.fencegate.storage.session.Session;
 import org.agrona.DirectBuffer;
 
@@ -47,6 +53,10 @@ final class RequestDecoder {
     private final ReadByHandleDecoder readByHandle = new ReadByHandleDecoder();
     private final OpenRequest openRequest = new OpenRequest();
     private final WriteRequest writeRequest = new WriteRequest();
+    private final AppendDecoder append = new AppendDecoder();
+    private final TrimDecoder trim = new TrimDecoder();
+    private final AppendRequest appendRequest = new AppendRequest();
+    private final TrimRequest trimRequest = new TrimRequest();
     private RequestHandler handler;
 
     RequestDecoder(final RequestHandler handler) {
@@ -71,8 +81,9 @@ final class RequestDecoder {
      * @param session the sender, which must have room for a response
      * @param length the bytes of the message that the buffer holds
      * @param lengthSent the message's full length, which exceeds {@code length} if it was oversized and truncated
+     * @return {@code ABORT} if the message must be passed again, {@code BREAK} if the poll must end after it
      */
-    void onMessage(
+    Action onMessage(
             final Session session,
             final DirectBuffer buffer,
             final int offset,
@@ -86,12 +97,12 @@ final class RequestDecoder {
                     offset + WireLimits.HEADER_LENGTH,
                     WriteDecoder.BLOCK_LENGTH,
                     lengthSent - WireLimits.HEADER_LENGTH);
-        } else {
-            onAnyMessage(session, buffer, offset, length, lengthSent);
+            return Action.CONTINUE;
         }
+        return onAnyMessage(session, buffer, offset, length, lengthSent);
     }
 
-    private void onAnyMessage(
+    private Action onAnyMessage(
             final Session session,
             final DirectBuffer buffer,
             final int offset,
@@ -99,7 +110,7 @@ final class RequestDecoder {
             final int lengthSent) {
         if (length < WireLimits.HEADER_LENGTH) {
             handler.onMalformed(session, 0, 0);
-            return;
+            return Action.CONTINUE;
         }
         header.wrap(buffer, offset);
         final int templateId = header.templateId();
@@ -109,9 +120,12 @@ final class RequestDecoder {
             handler.onMalformed(session, 0, templateId);
         } else if (templateId == HelloDecoder.TEMPLATE_ID) {
             onHello(session, buffer, body, bodyLength);
+        } else if (templateId == AppendDecoder.TEMPLATE_ID) {
+            return onAppend(session, buffer, body, bodyLength, lengthSent > length);
         } else {
             onRequest(session, templateId, buffer, body, bodyLength, lengthSent - WireLimits.HEADER_LENGTH);
         }
+        return Action.CONTINUE;
     }
 
     private void onRequest(
@@ -151,24 +165,69 @@ final class RequestDecoder {
             case PendingWriteDecoder.TEMPLATE_ID:
                 onPendingWrite(session, buffer, body, bodyLength);
                 break;
-            case KeepAliveDecoder.TEMPLATE_ID:
-                if (isBlock(KeepAliveDecoder.BLOCK_LENGTH, bodyLength)) {
-                    handler.onKeepAlive(session);
-                } else {
-                    handler.onMalformed(session, 0, templateId);
-                }
-                break;
-            case GoodbyeDecoder.TEMPLATE_ID:
-                if (isBlock(GoodbyeDecoder.BLOCK_LENGTH, bodyLength)) {
-                    handler.onGoodbye(session);
-                } else {
-                    handler.onMalformed(session, 0, templateId);
-                }
+            case TrimDecoder.TEMPLATE_ID:
+                onTrim(session, buffer, body, bodyLength);
                 break;
             default:
-                handler.onMalformed(session, 0, templateId);
+                onRequestWithoutFields(session, templateId, bodyLength);
                 break;
         }
+    }
+
+    /** Handles the requests of which no field is read, and the unknown ones. */
+    private void onRequestWithoutFields(final Session session, final int templateId, final int bodyLength) {
+        if (templateId == KeepAliveDecoder.TEMPLATE_ID && isBlock(KeepAliveDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onKeepAlive(session);
+        } else if (templateId == GoodbyeDecoder.TEMPLATE_ID && isBlock(GoodbyeDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onGoodbye(session);
+        } else if (templateId == UseOffsetsDecoder.TEMPLATE_ID && isBlock(UseOffsetsDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onUseOffsets(session);
+        } else {
+            handler.onMalformed(session, 0, templateId);
+        }
+    }
+
+    private Action onAppend(
+            final Session session,
+            final DirectBuffer buffer,
+            final int body,
+            final int bodyLength,
+            final boolean isTruncated) {
+        if (isTruncated || !tryDecodeAppend(buffer, body, bodyLength)) {
+            handler.onMalformed(session, 0, AppendDecoder.TEMPLATE_ID);
+            return Action.CONTINUE;
+        }
+        if (!handler.onAppend(session, appendRequest)) {
+            return Action.ABORT;
+        }
+        return appendRequest.isLongerThanRecord() ? Action.BREAK : Action.CONTINUE;
+    }
+
+    private boolean tryDecodeAppend(final DirectBuffer buffer, final int body, final int bodyLength) {
+        final int blockLength = actingLength(AppendDecoder.BLOCK_LENGTH);
+        final int recordsLength = bodyLength - blockLength - PAYLOAD_HEAD;
+        if (header.blockLength() != blockLength
+                || recordsLength < 0
+                || recordsLength != buffer.getInt(body + blockLength, AppendDecoder.BYTE_ORDER)) {
+            return false;
+        }
+        append.wrap(buffer, body, blockLength, header.version());
+        appendRequest
+                .header()
+                .target(append.handle(), append.token(), append.sequence(), append.offsetExpected())
+                .content(append.count(), append.length(), append.flags());
+        return appendRequest.tryWrap(append.index(), buffer, body + blockLength + PAYLOAD_HEAD, recordsLength);
+    }
+
+    private void onTrim(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {
+        if (!isBlock(TrimDecoder.BLOCK_LENGTH, bodyLength)) {
+            handler.onMalformed(session, 0, TrimDecoder.TEMPLATE_ID);
+            return;
+        }
+        trim.wrap(buffer, body, header.blockLength(), header.version());
+        handler.onTrim(
+                session,
+                trimRequest.set(trim.correlationId(), trim.handle(), trim.token(), trim.sequence(), trim.offsetBefore()));
     }
 
     private void onHello(final Session session, final DirectBuffer buffer, final int body, final int bodyLength) {

@@ -4,9 +4,12 @@ import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.BufferClaim;
 import io.fencegate.codecs.WireLimits;
 import io.fencegate.codecs.wire.LastRecordEncoder;
+import io.fencegate.codecs.wire.LastRecordWithOffsetEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenedEncoder;
+import io.fencegate.codecs.wire.OpenedWithOffsetsEncoder;
 import io.fencegate.codecs.wire.PayloadEncodingEncoder;
+import io.fencegate.codecs.wire.TrimmedEncoder;
 import io.fencegate.codecs.wire.WelcomeEncoder;
 import io.fencegate.codecs.wire.WriteAcceptedEncoder;
 import io.fencegate.core.fence.FenceTable;
@@ -26,15 +29,19 @@ import org.agrona.concurrent.UnsafeBuffer;
  * until it has been fetched from an older one. Event loop only; does not allocate.
  */
 final class ResponsePublisher implements Outlet {
-    private static final int FIXED_LENGTH =
-            WireLimits.HEADER_LENGTH + LastRecordEncoder.BLOCK_LENGTH + PayloadEncodingEncoder.varDataEncodingOffset();
+    private static final int PAYLOAD_HEAD = PayloadEncodingEncoder.varDataEncodingOffset();
+    private static final int FIXED_LENGTH_MAX =
+            WireLimits.HEADER_LENGTH + LastRecordWithOffsetEncoder.BLOCK_LENGTH + PAYLOAD_HEAD;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WelcomeEncoder welcome = new WelcomeEncoder();
     private final OpenedEncoder opened = new OpenedEncoder();
     private final WriteAcceptedEncoder writeAccepted = new WriteAcceptedEncoder();
     private final LastRecordEncoder lastRecord = new LastRecordEncoder();
-    private final UnsafeBuffer fixed = new UnsafeBuffer(new byte[FIXED_LENGTH]);
+    private final OpenedWithOffsetsEncoder openedWithOffsets = new OpenedWithOffsetsEncoder();
+    private final LastRecordWithOffsetEncoder lastRecordWithOffset = new LastRecordWithOffsetEncoder();
+    private final TrimmedEncoder trimmed = new TrimmedEncoder();
+    private final UnsafeBuffer fixed = new UnsafeBuffer(new byte[FIXED_LENGTH_MAX]);
     private final RecordView record = new RecordView();
     private final BufferClaim claim = new BufferClaim();
     private final ResponseTarget target;
@@ -78,7 +85,9 @@ final class ResponsePublisher implements Outlet {
             case LAST_RECORD:
                 return lastRecord(session, response, durablePosition);
             case OPENED:
-                return opened(response);
+                return session.usesOffsets() && response.hasOffset() ? openedWithOffsets(response) : opened(response);
+            case TRIMMED:
+                return trimmed(response);
             case WELCOME:
                 return welcome(session, response);
             default:
@@ -115,7 +124,7 @@ final class ResponsePublisher implements Outlet {
         }
         final RecordRef ref = response.record();
         if (journal.read(ref.generation(), ref.position(), ref.locator(), record)) {
-            return lastRecord(response, record.bytes());
+            return lastRecord(session, response, record.bytes());
         }
         final OlderRecordSlot fetched = olderRecords.find(session, ref);
         if (fetched == null) {
@@ -133,7 +142,7 @@ final class ResponsePublisher implements Outlet {
             response.requestRefused(refusal, response.correlationId(), response.templateId());
             return refusals.onAnswer(session, response, durablePosition);
         }
-        final Result result = lastRecord(response, fetched.payload());
+        final Result result = lastRecord(session, response, fetched.payload());
         if (result == Result.SENT) {
             // Not earlier: if the slot were reused, this session would have to wait for the disk again.
             fetched.release(session);
@@ -141,25 +150,80 @@ final class ResponsePublisher implements Outlet {
         return result;
     }
 
-    private Result lastRecord(final Answer response, final DirectBuffer payload) {
-        final RecordRef ref = response.record();
-        lastRecord
+    private Result lastRecord(final Session session, final Answer response, final DirectBuffer payload) {
+        final int lengthOffset = session.usesOffsets() && response.hasOffset()
+                ? encodeLastRecordWithOffset(response)
+                : encodeLastRecord(response);
+        fixed.putInt(lengthOffset, payload.capacity(), LastRecordEncoder.BYTE_ORDER);
+        final ExclusivePublication publication = target.publication();
+        final long position = publication.offer(fixed, 0, lengthOffset + PAYLOAD_HEAD, payload, 0, payload.capacity());
+        target.sent(payload.capacity());
+        return position < 0 ? Result.BLOCKED : Result.SENT;
+    }
+
+    /** Returns the end of the block. */
+    private int encodeLastRecord(final Answer response) {
+        return lastRecord
                 .wrapAndApplyHeader(fixed, 0, header)
                 .correlationId(response.correlationId())
                 .token(response.token())
                 .sequence(response.sequence())
-                .generation(ref.generation())
-                .position(ref.position())
+                .generation(response.record().generation())
+                .position(response.record().position())
                 .handle(response.handle())
-                .payloadCrc(response.crc() & 0xFFFF_FFFFL);
-        fixed.putInt(
-                FIXED_LENGTH - PayloadEncodingEncoder.varDataEncodingOffset(),
-                payload.capacity(),
-                LastRecordEncoder.BYTE_ORDER);
+                .payloadCrc(response.crc() & 0xFFFF_FFFFL)
+                .limit();
+    }
+
+    /** Returns the end of the block. */
+    private int encodeLastRecordWithOffset(final Answer response) {
+        return lastRecordWithOffset
+                .wrapAndApplyHeader(fixed, 0, header)
+                .correlationId(response.correlationId())
+                .token(response.token())
+                .sequence(response.sequence())
+                .generation(response.record().generation())
+                .position(response.record().position())
+                .recordOffset(response.offset())
+                .handle(response.handle())
+                .payloadCrc(response.crc() & 0xFFFF_FFFFL)
+                .limit();
+    }
+
+    private Result openedWithOffsets(final Answer response) {
         final ExclusivePublication publication = target.publication();
-        final long position = publication.offer(fixed, 0, FIXED_LENGTH, payload, 0, payload.capacity());
-        target.sent(payload.capacity());
-        return position < 0 ? Result.BLOCKED : Result.SENT;
+        if (publication.tryClaim(WireLimits.HEADER_LENGTH + OpenedWithOffsetsEncoder.BLOCK_LENGTH, claim) < 0) {
+            return Result.BLOCKED;
+        }
+        openedWithOffsets
+                .wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
+                .correlationId(response.correlationId())
+                .token(response.token())
+                .sequenceLast(response.sequenceLast())
+                .lastToken(response.lastToken())
+                .lastSequence(response.sequence())
+                .lastGeneration(response.record().generation())
+                .lastPosition(response.record().position())
+                .offsetBase(response.offset())
+                .handle(response.handle())
+                .runningCrc(response.crc() & 0xFFFF_FFFFL);
+        claim.commit();
+        return Result.SENT;
+    }
+
+    private Result trimmed(final Answer response) {
+        final ExclusivePublication publication = target.publication();
+        if (publication.tryClaim(WireLimits.HEADER_LENGTH + TrimmedEncoder.BLOCK_LENGTH, claim) < 0) {
+            return Result.BLOCKED;
+        }
+        trimmed.wrapAndApplyHeader(claim.buffer(), claim.offset(), header)
+                .correlationId(response.correlationId())
+                .fenceToken(response.fenceToken())
+                .fenceClientId(response.fenceClientId())
+                .offsetNext(response.offset())
+                .verdict((short) response.verdict().code());
+        claim.commit();
+        return Result.SENT;
     }
 
     private Result opened(final Answer response) {

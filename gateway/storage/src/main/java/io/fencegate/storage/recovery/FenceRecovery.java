@@ -49,12 +49,18 @@ public final class FenceRecovery implements RecoveryHandler {
     }
 
     @Override
+    public void onNumbered() {
+        fences.isNumbered(true);
+    }
+
+    @Override
     public void onResource(final FenceState resource) {
         final int handle = resource.isVacant() ? fences.restoreVacant() : restore(resource);
         if (handle != resource.handle()) {
             throw new IllegalStateException("recovery assigned a different handle to a resource: handle="
                     + resource.handle() + " restored=" + handle);
         }
+        fences.assignOffsets(handle, resource.offsetTrimmed(), resource.offsetNext());
         if (resource.reclaimedToken() > 0) {
             fences.restoreReclaimed(handle, resource.reclaimedToken());
         }

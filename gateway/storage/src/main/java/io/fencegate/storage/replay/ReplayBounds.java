@@ -18,4 +18,9 @@ public interface ReplayBounds {
     default boolean isServing() {
         return true;
     }
+
+    /** {@return false on a replicated gateway until a majority has confirmed the assignment of its offsets} */
+    default boolean isNumbered() {
+        return true;
+    }
 }

@@ -30,6 +30,8 @@ public final class Answer {
     private long fenceToken;
     private long fenceClientId;
     private long proof;
+    private long offset;
+    private boolean hasOffset;
     private long positionNeeded;
     private long fenceOffsetNeeded;
 
@@ -91,16 +93,30 @@ public final class Answer {
     }
 
     /**
-     * Adds the details of a refused write.
+     * Adds the details of a refused write or trim.
      *
-     * @param fenceToken the fence, if it differs from the write's token, else 0
+     * @param fenceToken the fence, if it differs from the request's token, else 0
      * @param fenceClientId the holder of that fence, else 0
-     * @param sequenceExpected the next sequence, for {@code SEQUENCE_GAP}, else 0
+     * @param sequenceExpected the next sequence, for {@code SEQUENCE_GAP}; the next offset, for
+     *     {@code OFFSET_MISMATCH}; else 0
      */
     public void writeExpected(final long fenceToken, final long fenceClientId, final long sequenceExpected) {
         this.fenceToken = fenceToken;
         this.fenceClientId = fenceClientId;
         sequenceLast = sequenceExpected;
+    }
+
+    /**
+     * Makes this the response to a trim. It waits until {@code position} is durable.
+     *
+     * @param offsetNext the resource's next offset, for {@code ACCEPTED} and {@code OFFSET_MISMATCH}, else 0
+     * @param position of the trim's record, or 0 if it was refused
+     */
+    public void trimmed(final Verdict verdict, final long correlationId, final long offsetNext, final long position) {
+        reset(AnswerKind.TRIMMED, verdict);
+        this.correlationId = correlationId;
+        offset = offsetNext;
+        positionNeeded = position;
     }
 
     /**
@@ -121,12 +137,17 @@ public final class Answer {
         crc = fences.lastPayloadCrc(handle);
         fences.lastRecord(handle, record);
         positionNeeded = record.position();
+        hasOffset = hasRecord && fences.isNumbered();
+        offset = hasOffset ? fences.offsetNext(handle) - 1 : 0;
     }
 
     /** Points a read at the resource's current last record. If the resource has been deleted, it becomes a refusal. */
     public void refreshLastRecord(final FenceTable fences) {
         if (isOf(fences)) {
+            // A member's own table is numbered before a majority has confirmed that.
+            final boolean hadOffset = hasOffset;
             lastRecord(correlationId, templateId, fences, handle);
+            hasOffset &= hadOffset;
         } else {
             requestRefused(Verdict.NO_RECORD, correlationId, templateId);
         }
@@ -165,6 +186,8 @@ public final class Answer {
         lastToken = fences.lastToken(handle);
         sequence = fences.lastSequence(handle);
         fences.lastRecord(handle, record);
+        hasOffset = fences.isNumbered();
+        offset = hasOffset ? fences.offsetNext(handle) - sequenceLast : 0;
     }
 
     /** Returns whether everything that this response waits for is durable. */
@@ -216,7 +239,7 @@ public final class Answer {
         return sequenceLast;
     }
 
-    /** In a {@code WRITE_REFUSED} for a sequence gap, returns the expected sequence; in other refusals, 0. */
+    /** In a {@code WRITE_REFUSED}, returns the expected sequence for a gap, the next offset for a mismatch, else 0. */
     public long sequenceExpected() {
         return sequenceLast;
     }
@@ -224,6 +247,19 @@ public final class Answer {
     /** In an {@code OPENED}, returns the token of the last accepted record, or 0. */
     public long lastToken() {
         return lastToken;
+    }
+
+    /** In an {@code OPENED} or {@code LAST_RECORD}, returns whether {@link #offset()} is known. */
+    public boolean hasOffset() {
+        return hasOffset;
+    }
+
+    /**
+     * Returns the next offset minus {@link #sequenceLast()} in an {@code OPENED}, the record's offset in a
+     * {@code LAST_RECORD}, and the next offset in a {@code TRIMMED}.
+     */
+    public long offset() {
+        return offset;
     }
 
     /** Returns the running CRC in an {@code OPENED}, and the payload's CRC in a {@code LAST_RECORD}. */
@@ -268,6 +304,8 @@ public final class Answer {
         fenceToken = 0;
         fenceClientId = 0;
         proof = 0;
+        offset = 0;
+        hasOffset = false;
         positionNeeded = 0;
         fenceOffsetNeeded = 0;
     }

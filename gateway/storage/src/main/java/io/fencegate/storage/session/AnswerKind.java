@@ -15,5 +15,7 @@ public enum AnswerKind {
     /** The last accepted record of a resource. */
     LAST_RECORD,
     /** A hello or a read was refused, or a message was malformed. */
-    REQUEST_REFUSED
+    REQUEST_REFUSED,
+    /** A trim was accepted or refused. */
+    TRIMMED
 }

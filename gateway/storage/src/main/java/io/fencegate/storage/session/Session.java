@@ -18,12 +18,14 @@ public final class Session {
     private final SessionIdentity identity;
     private final ResponseQueue responses;
     private final PendingWrite pendingWrite = new PendingWrite();
+    private final BatchProgress batch = new BatchProgress();
     private SessionState state = SessionState.HELLO_AWAITED;
     private SessionEnd end;
     private long number = FenceTable.NO_SESSION;
     private long clientId;
     private long pinnedToken;
     private int protocolVersion;
+    private boolean usesOffsets;
     private long helloAwaitedNs;
     private long activityNs;
     private long blockedSinceNs = NOT_BLOCKED;
@@ -165,6 +167,21 @@ public final class Session {
     /** {@return the write that waits for the next open; always the same object} */
     public PendingWrite pendingWrite() {
         return pendingWrite;
+    }
+
+    /** {@return the batch whose parts are arriving; always the same object} */
+    public BatchProgress batch() {
+        return batch;
+    }
+
+    /** Notes that the client reads the responses that carry offsets. */
+    public void useOffsets() {
+        usesOffsets = true;
+    }
+
+    /** Returns whether the client has sent {@code UseOffsets}. */
+    public boolean usesOffsets() {
+        return usesOffsets;
     }
 
     /** The token of the fence that this session has pinned, or 0. */

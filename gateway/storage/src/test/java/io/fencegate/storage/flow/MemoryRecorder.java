@@ -1,7 +1,10 @@
 package io.fencegate.storage.flow;
 
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
+import io.fencegate.storage.session.BatchHeader;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A journal and a fence log in memory that write every effect into a list, and are synced by hand. */
@@ -10,6 +13,8 @@ final class MemoryRecorder implements Recorder, SyncProgress {
 
     private final List<String> effects;
     boolean hasRoom = true;
+    Room roomForBatch = Room.AVAILABLE;
+    boolean hasRoomForFence = true;
     int recordsMax = Integer.MAX_VALUE;
     long epochNs;
     private long position = 1;
@@ -56,7 +61,7 @@ final class MemoryRecorder implements Recorder, SyncProgress {
 
     @Override
     public boolean hasRoomForFence() {
-        return true;
+        return hasRoomForFence;
     }
 
     @Override
@@ -67,6 +72,29 @@ final class MemoryRecorder implements Recorder, SyncProgress {
     @Override
     public long appendAccepted(final WriteRequest write) {
         effects.add("journal write " + write.sequence());
+        return ++position;
+    }
+
+    @Override
+    public Room roomForBatch(final int count, final int payloadLength) {
+        return roomForBatch;
+    }
+
+    @Override
+    public long appendBatch(final BatchHeader batch, final AppendRecords records) {
+        final List<String> payloads = new ArrayList<>();
+        while (records.next()) {
+            payloads.add(
+                    records.buffer().getStringWithoutLengthAscii(records.payloadOffset(), records.payloadLength()));
+        }
+        effects.add("journal batch " + batch.sequence() + " " + payloads);
+        position += payloads.size();
+        return position;
+    }
+
+    @Override
+    public long appendTrimmed(final int handle, final long token, final long offsetBefore) {
+        effects.add("journal trim " + offsetBefore);
         return ++position;
     }
 

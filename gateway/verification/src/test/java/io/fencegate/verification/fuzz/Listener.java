@@ -24,7 +24,7 @@ public final class Listener {
             for (final Object argument : args == null ? new Object[0] : args) {
                 look(argument);
             }
-            return null;
+            return method.getReturnType() == boolean.class ? Boolean.TRUE : null;
         }));
     }
 
