@@ -5,7 +5,8 @@ import org.agrona.BitUtil;
 
 /**
  * The layout of a log entry, little-endian: a header, and any number of logical journal records, each aligned to 8
- * bytes. A snapshot is such a header alone, with the writing session in place of the barrier.
+ * bytes. A snapshot is such a header alone, with the writing session in place of the barrier. Inside an atomic
+ * batch, it is followed by the length (4 bytes) of the batch's records so far, and by those records without padding.
  *
  * <pre>
  *   0        4                     8           16                 24        32
@@ -20,6 +21,9 @@ final class BatchDescriptor {
 
     /** Version 1 of a snapshot. */
     static final int SNAPSHOT_FORMAT = 0x4647_0301;
+
+    /** Version 2 of a snapshot, used only inside an atomic batch. */
+    static final int SNAPSHOT_IN_BATCH_FORMAT = 0x4647_0302;
 
     static final int PREVIOUS_FINGERPRINT_OFFSET = 4;
     static final int JOURNAL_ID_OFFSET = 8;

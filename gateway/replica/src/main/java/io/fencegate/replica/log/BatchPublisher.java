@@ -6,6 +6,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.fencegate.codecs.JournalLimits;
 import io.fencegate.codecs.journal.MessageHeaderDecoder;
+import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.fence.OpenRequest;
 import io.fencegate.core.fence.WriteRequest;
 import io.fencegate.journal.RecordEncoder;
@@ -14,6 +16,7 @@ import io.fencegate.replica.state.LogPoint;
 import io.fencegate.replica.state.Proposals;
 import io.fencegate.storage.flow.RefusedRequest;
 import io.fencegate.storage.line.RecordValues;
+import io.fencegate.storage.session.BatchHeader;
 import io.fencegate.storage.session.SessionIdentity;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -162,6 +165,46 @@ final class BatchPublisher implements Proposals {
                         write.payloadBuffer(),
                         write.payloadOffset(),
                         write.payloadLength()));
+    }
+
+    @Override
+    public Room roomForBatch(final int count, final int payloadLength) {
+        final int lengthMax = payloadLength + count * (JournalLimits.APPENDED_FIXED_LENGTH + Long.BYTES - 1);
+        if (lengthMax > buffer.capacity() - HEADER_LENGTH || isLowOnSpace.getAsBoolean()) {
+            return Room.NONE;
+        }
+        return lengthMax <= free() ? Room.AVAILABLE : Room.SOON;
+    }
+
+    @Override
+    public long appendBatch(final BatchHeader batch, final AppendRecords records) {
+        for (int index = 0; records.next(); index++) {
+            add(next().batch(index, batch.count(), batch.flags())
+                    .encodeAppended(
+                            batch.handle(),
+                            batch.token(),
+                            batch.sequence() + index,
+                            records.payloadCrc(),
+                            records.buffer(),
+                            records.payloadOffset(),
+                            records.payloadLength()));
+        }
+        return position;
+    }
+
+    @Override
+    public long appendTrimmed(final int handle, final long token, final long offsetBefore) {
+        return add(next().encodeTrimmed(handle, token, offsetBefore));
+    }
+
+    /** Proposes a resource's offsets. The record's own position becomes the resource's incarnation. */
+    void appendOffsetsAssigned(final int handle, final long token, final long offsetTrimmed, final long offsetNext) {
+        add(next().encodeOffsetsAssigned(handle, token, offsetTrimmed, offsetNext, position + 1));
+    }
+
+    /** Proposes the record that makes all offsets final, and returns its position. */
+    long appendNumbered() {
+        return add(next().encodeOffsetsAssigned(FenceTable.NO_HANDLE, 0, 0, 0, 0));
     }
 
     @Override

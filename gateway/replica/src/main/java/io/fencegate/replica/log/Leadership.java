@@ -1,6 +1,7 @@
 package io.fencegate.replica.log;
 
 import io.fencegate.core.fence.GatewayScope;
+import io.fencegate.core.fence.OffHeapFenceTable;
 import io.fencegate.core.grant.Sealer;
 import io.fencegate.replica.state.AckTracker;
 import io.fencegate.replica.state.LeaderRules;
@@ -26,6 +27,8 @@ public final class Leadership {
     private final ReplicaState state;
     private final BatchPublisher batches;
     private final LeaderRules rules;
+    private final OffHeapFenceTable fences;
+    private final OffsetAssigner assigner;
 
     /**
      * The local settings by which a leader decides.
@@ -53,11 +56,13 @@ public final class Leadership {
             final BooleanSupplier isLowOnSpace) {
         state.checkEndsWithLog();
         this.state = state;
-        memory.fences().copyFrom(state.fences());
+        fences = memory.fences();
+        fences.copyFrom(state.fences());
         batches = new BatchPublisher(memory.records(), state.end(), state.generation(), isLowOnSpace);
         final RulesContext context =
-                new RulesContext(memory.fences(), settings.sealer(), batches, acks, true, settings.scope());
+                new RulesContext(fences, settings.sealer(), batches, acks, true, settings.scope());
         rules = new LeaderRules(context, batches, state.fences(), settings.limits(), responses, counters);
+        assigner = new OffsetAssigner(fences, batches);
         batches.requestBarrier();
     }
 
@@ -93,7 +98,24 @@ public final class Leadership {
      * @return the number of newly acknowledged entries
      */
     public int onConfirmed(final long logPosition) {
-        return acks.onConfirmed(logPosition);
+        final int entries = acks.onConfirmed(logPosition);
+        assigner.onAcknowledged(acks.syncedPosition());
+        return entries;
+    }
+
+    /**
+     * Takes a step towards numbering a journal from before offsets. Call it once per duty cycle while serving, and only
+     * if {@link io.fencegate.replica.state.QuorumTracker#areAllUpgraded()}.
+     *
+     * @return the work count, which is 0 for a journal that is numbered
+     */
+    public int assignOffsets() {
+        return assigner.propose();
+    }
+
+    /** {@return whether offsets may be shown to clients, once a first barrier is acknowledged} */
+    public boolean isNumbered() {
+        return fences.isNumbered();
     }
 
     /** Requests a barrier that enters the log after this call, and returns its number. */

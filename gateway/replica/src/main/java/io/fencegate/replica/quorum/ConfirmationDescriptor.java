@@ -20,6 +20,9 @@ final class ConfirmationDescriptor {
     static final int LEADER_FLAG = 1;
     static final int LOW_ON_SPACE_FLAG = 2;
 
+    /** The sender can apply the records of journal schema 4. Earlier releases ignore this flag. */
+    static final int OFFSETS_FLAG = 4;
+
     private static final int FORMAT = 0x4647_0101;
     private static final int MEMBER_ID_OFFSET = 4;
     private static final int FLAGS_OFFSET = 6;

@@ -2,6 +2,7 @@ package io.fencegate.replica.quorum;
 
 import static io.fencegate.replica.quorum.ConfirmationDescriptor.LEADER_FLAG;
 import static io.fencegate.replica.quorum.ConfirmationDescriptor.LOW_ON_SPACE_FLAG;
+import static io.fencegate.replica.quorum.ConfirmationDescriptor.OFFSETS_FLAG;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
@@ -149,7 +150,7 @@ public final class Confirmations implements LongConsumer {
         for (int member = 0; member < peers.length; member++) {
             final long refusedTerm = staleLeaders.takeRefusedTerm(member);
             if (refusedTerm != QuorumTracker.NO_TERM && refusedTerm < voteTerm() && peers[member] != null) {
-                ConfirmationDescriptor.encode(message, memberId, 0, refusedTerm, voteTerm(), 0);
+                ConfirmationDescriptor.encode(message, memberId, OFFSETS_FLAG, refusedTerm, voteTerm(), 0);
                 peers[member].trySend(message, ConfirmationDescriptor.LENGTH, nowMs);
             }
         }
@@ -163,6 +164,7 @@ public final class Confirmations implements LongConsumer {
         // Aeron never commits beyond what the leader has recorded.
         final long recorded = consensus.commitPositionCounter().get();
         tracker.onConfirmation(memberId, term, term, recorded, isLowOnSpace.getAsBoolean());
+        tracker.onUpgraded(memberId, true);
         if (!isHeartbeatDue) {
             return;
         }
@@ -184,7 +186,7 @@ public final class Confirmations implements LongConsumer {
         state.onLeaderCommit(leaderCommit);
         final long recorded = hasLeadersLog(term) ? recordedPosition(isHeartbeatDue || sentPosition == 0) : 0;
         if (recorded > sentPosition || isHeartbeatDue) {
-            final int flags = isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0;
+            final int flags = OFFSETS_FLAG | (isLowOnSpace.getAsBoolean() ? LOW_ON_SPACE_FLAG : 0);
             ConfirmationDescriptor.encode(message, memberId, flags, term, voteTerm(), recorded);
             if (peers[leaderId].trySend(message, ConfirmationDescriptor.LENGTH, nowMs)) {
                 sentPosition = recorded;
@@ -242,6 +244,7 @@ public final class Confirmations implements LongConsumer {
                     senderVoteTerm,
                     ConfirmationDescriptor.logPosition(buffer, offset),
                     ConfirmationDescriptor.hasFlag(buffer, offset, LOW_ON_SPACE_FLAG));
+            tracker.onUpgraded(sender, ConfirmationDescriptor.hasFlag(buffer, offset, OFFSETS_FLAG));
         } else if (logTerm == consensus.leadershipTermIdCounter().get() || logTerm > leaderTerm) {
             leaderId = sender;
             leaderTerm = logTerm;

@@ -9,6 +9,7 @@ public final class QuorumState {
     private volatile long leadingTerm = QuorumTracker.NO_TERM;
     private volatile long confirmedPosition;
     private volatile boolean isLowOnSpace;
+    private volatile boolean areAllUpgraded;
     private volatile long joinPosition = Long.MAX_VALUE;
 
     /** {@return the term in which this member leads, or {@link QuorumTracker#NO_TERM}} */
@@ -35,6 +36,11 @@ public final class QuorumState {
     /** {@return whether a majority is low on disk space} */
     public boolean isLowOnSpace() {
         return isLowOnSpace;
+    }
+
+    /** {@return whether every member has reported to this leader that it can apply the records that need offsets} */
+    public boolean areAllUpgraded() {
+        return areAllUpgraded;
     }
 
     /**
@@ -67,15 +73,21 @@ public final class QuorumState {
     boolean update(final QuorumTracker tracker) {
         final long position = tracker.confirmedPosition();
         final boolean isLow = tracker.isLowOnSpace();
-        if (leadingTerm == tracker.term() && confirmedPosition == position && isLowOnSpace == isLow) {
+        final boolean areUpgraded = tracker.areAllUpgraded();
+        if (leadingTerm == tracker.term()
+                && confirmedPosition == position
+                && isLowOnSpace == isLow
+                && areAllUpgraded == areUpgraded) {
             return false;
         }
         if (leadingTerm != tracker.term()) {
             confirmedPosition = 0;
+            areAllUpgraded = false;
             leadingTerm = tracker.term();
         }
         confirmedPosition = position;
         isLowOnSpace = isLow;
+        areAllUpgraded = areUpgraded;
         return true;
     }
 }

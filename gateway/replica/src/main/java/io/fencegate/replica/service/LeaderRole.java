@@ -39,6 +39,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
     private long inquiryBarrier;
     private volatile long acknowledgedPosition;
     private volatile boolean isServing;
+    private volatile boolean isNumbered;
 
     LeaderRole(final MemberContext context, final Replica replica, final Consumer<String> progress) {
         this.context = context;
@@ -77,7 +78,7 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         if (leadership == null) {
             return 0;
         }
-        return completeInquiry() + respondWithEnd() + leadership.flush(session);
+        return assignOffsets() + completeInquiry() + respondWithEnd() + leadership.flush(session);
     }
 
     /** Whether the event loop should read more requests before the next log entry is sent. */
@@ -125,6 +126,11 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
     }
 
     @Override
+    public boolean isNumbered() {
+        return isNumbered;
+    }
+
+    @Override
     public Future<LogPoint> confirmEnd() {
         if (!isServing) {
             return CompletableFuture.completedFuture(LogPoint.NONE);
@@ -156,12 +162,23 @@ final class LeaderRole implements ReplayBounds, LeaderStatus {
         if (leadership.acknowledgedPosition() > acknowledgedPosition) {
             acknowledgedPosition = leadership.acknowledgedPosition();
         }
+        if (!isNumbered && leadership.acknowledgedBarrier() > 0 && leadership.isNumbered()) {
+            // After the position, so that a reader finds the assignments among the durable records.
+            isNumbered = true;
+            if (isServing) {
+                progress.accept("has assigned offsets to all resources: position=" + acknowledgedPosition);
+            }
+        }
         if (!isServing && leadership.acknowledgedBarrier() > 0) {
             replica.agents().line().lead(leadership.rules());
             isServing = true;
             progress.accept("is the leader: term=" + term + " position=" + acknowledgedPosition);
         }
         return batches;
+    }
+
+    private int assignOffsets() {
+        return !isNumbered && isServing && context.quorum().areAllUpgraded() ? leadership.assignOffsets() : 0;
     }
 
     /** The lookup that fixes a replay's end is a read, so it waits for a barrier too. */

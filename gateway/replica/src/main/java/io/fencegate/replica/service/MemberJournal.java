@@ -1,5 +1,6 @@
 package io.fencegate.replica.service;
 
+import io.fencegate.codecs.RecordFlags;
 import io.fencegate.journal.Journal;
 import io.fencegate.journal.JournalAppender;
 import io.fencegate.journal.LogicalRecord;
@@ -53,17 +54,33 @@ final class MemberJournal implements ReplicaJournal, Donor {
     }
 
     @Override
+    public void beginBatch(final int count, final int payloadLength) {
+        while (!appender.hasRoomForBatch(count, payloadLength)) {
+            awaitRoom();
+        }
+        appender.beginBatch(count, payloadLength, RecordFlags.NONE);
+    }
+
+    @Override
     public long append(final RecordView record) {
-        while (!appender.hasRoom(record.bytes().capacity())) {
-            if (journal.isDiskFull()) {
-                throw new UnfitMemberException("the disk is full, so this member cannot store the cluster's records:"
-                        + " position=" + record.position() + "; free some space and start it again");
-            }
-            idle.run();
+        final boolean isAlone = record.batchCount() <= 1;
+        while (isAlone && !appender.hasRoom(record.bytes().capacity())) {
+            awaitRoom();
         }
         appender.appendReplicated(record);
-        lastLocator.setRelease(appender.lastLocator());
+        if (isAlone || record.isBatchEnd()) {
+            // A peer's copy ends here.
+            lastLocator.setRelease(appender.lastLocator());
+        }
         return appender.lastLocator();
+    }
+
+    private void awaitRoom() {
+        if (journal.isDiskFull()) {
+            throw new UnfitMemberException("the disk is full, so this member cannot store the cluster's records:"
+                    + " position=" + (appender.position() + 1) + "; free some space and start it again");
+        }
+        idle.run();
     }
 
     AppendedPosition toSync() {

@@ -5,7 +5,7 @@ import io.fencegate.journal.Journal;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import io.fencegate.replica.log.LeaderMemory;
 import io.fencegate.replica.log.Leadership;
-import io.fencegate.replica.state.LogPoint;
+import io.fencegate.replica.log.ReplicaSnapshot;
 import io.fencegate.replica.state.ReplicaState;
 import io.fencegate.replica.transfer.JournalSeeding;
 import io.fencegate.storage.FenceLimits;
@@ -44,8 +44,8 @@ final class Replica implements AutoCloseable {
     }
 
     /** Recovers or copies the journal, and lets clients connect. {@code idle} is the service thread's pause. */
-    void open(final JournalSeeding seeding, final LogPoint snapshot, final ReplayBounds bounds, final Runnable idle) {
-        journal = seeding.open(snapshot.position(), this::newRecovery);
+    void open(final JournalSeeding seeding, final ReplicaSnapshot snapshot, final ReplayBounds bounds, final Runnable idle) {
+        journal = seeding.open(snapshot.point().position(), this::newRecovery);
         fences.raiseFloor(journal.recovered().floor());
         checkScope();
         // Beside the journal, which may be replaced by a copy. The check above covers a journal that was copied or
@@ -62,7 +62,7 @@ final class Replica implements AutoCloseable {
                 memberJournal,
                 memberJournal.recoveredEnd(),
                 agents.sealer().hasKey());
-        state.restore(snapshot);
+        snapshot.restore(state);
 
         agents.connect();
         agents.line().standBy();
@@ -130,6 +130,8 @@ final class Replica implements AutoCloseable {
         final FenceLimits limits = config.fences();
         fences = new OffHeapFenceTable(
                 limits.resourcesMax(), limits.nameBytesMax(), limits.payloadLengthMax(), new SecureRandom().nextLong());
+        // Until recovery finds that the journal is numbered.
+        fences.isNumbered(false);
         return new FenceRecovery(
                 fences,
                 config.journal().directory().toString(),

@@ -114,7 +114,7 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
         if (isCancelled) {
             seeding.close();
         }
-        replica.open(seeding, snapshot.point(), leader, this::idle);
+        replica.open(seeding, snapshot, leader, this::idle);
         server.offer(replica.journal(), start.partition(), leader);
         peersFile.write(members);
         eventLoop = replica.agents().line();
@@ -174,13 +174,18 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         replica.journal().awaitSync();
-        final DirectBuffer snapshot = new ReplicaSnapshot(replica.state().logged(), writerSession).encode();
-        long result;
-        while ((result = snapshotPublication.offer(snapshot)) < 0) {
-            if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
+        final DirectBuffer snapshot = ReplicaSnapshot.of(replica.state(), writerSession).encode();
+        int offset = 0;
+        while (offset < snapshot.capacity()) {
+            final int length = Math.min(snapshot.capacity() - offset, snapshotPublication.maxPayloadLength());
+            final long result = snapshotPublication.offer(snapshot, offset, length);
+            if (result > 0) {
+                offset += length;
+            } else if (result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION) {
+                idle();
+            } else {
                 throw new IllegalStateException("cannot write the snapshot: " + Publication.errorString(result));
             }
-            idle();
         }
     }
 
@@ -233,17 +238,19 @@ public final class ReplicaService implements ClusteredService, AutoCloseable {
     private ReplicaSnapshot load(final Image image) {
         final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
         final int[] length = {0};
-        while (length[0] == 0) {
+        while (!ReplicaSnapshot.isComplete(bytes, 0, length[0])) {
             final int fragments = image.poll(
                     (buffer, offset, count, header) -> {
-                        bytes.putBytes(0, buffer, offset, count);
-                        length[0] = count;
+                        bytes.putBytes(length[0], buffer, offset, count);
+                        length[0] += count;
                     },
                     1);
             if (fragments == 0 && (image.isClosed() || image.isEndOfStream())) {
                 throw new IllegalStateException("the snapshot is truncated: position=" + image.position());
             }
-            idle();
+            if (fragments == 0) {
+                idle();
+            }
         }
         return ReplicaSnapshot.decode(bytes, 0, length[0]);
     }

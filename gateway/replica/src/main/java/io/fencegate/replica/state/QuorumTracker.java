@@ -17,6 +17,7 @@ public final class QuorumTracker {
     private final int memberId;
     private final long[] positions;
     private final boolean[] areLowOnSpace;
+    private final boolean[] areUpgraded;
     private long term = NO_TERM;
     private long voteTermHighest = NO_TERM;
 
@@ -30,6 +31,7 @@ public final class QuorumTracker {
         this.memberId = memberId;
         positions = new long[members];
         areLowOnSpace = new boolean[members];
+        areUpgraded = new boolean[members];
     }
 
     /**
@@ -42,6 +44,7 @@ public final class QuorumTracker {
         voteTermHighest = leadingTerm;
         Arrays.fill(positions, 0);
         Arrays.fill(areLowOnSpace, false);
+        Arrays.fill(areUpgraded, false);
     }
 
     /**
@@ -87,6 +90,21 @@ public final class QuorumTracker {
             count += isLow ? 1 : 0;
         }
         return isMajority(count);
+    }
+
+    /** Notes whether a member, which may be this one, has reported that it can apply the records that need offsets. */
+    public void onUpgraded(final int member, final boolean isUpgraded) {
+        areUpgraded[member] = isUpgraded;
+    }
+
+    /** {@return whether every member has reported that in this term; a majority is not enough} */
+    public boolean areAllUpgraded() {
+        for (final boolean isUpgraded : areUpgraded) {
+            if (!isUpgraded) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** {@return whether a follower knows a later term, and so can confirm nothing until there is a new election} */

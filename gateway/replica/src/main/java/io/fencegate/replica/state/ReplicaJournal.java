@@ -8,6 +8,16 @@ public interface ReplicaJournal {
     long generation();
 
     /**
+     * Announces that the next records are one atomic batch, waiting for space for all of them if necessary.
+     *
+     * @param count of the records, from 2
+     * @param payloadLength of all records together
+     */
+    default void beginBatch(final int count, final int payloadLength) {
+        // Only a journal with segments has to keep the records together.
+    }
+
+    /**
      * Appends the next record, waiting for space if necessary. A member never skips a record: if this throws, it stops.
      *
      * @param record borrowed

@@ -6,6 +6,7 @@ import io.fencegate.core.fence.RecordRef;
 import io.fencegate.core.grant.Issuer;
 import io.fencegate.core.grant.Verdict;
 import io.fencegate.journal.recovery.RecordView;
+import org.agrona.DirectBuffer;
 
 /**
  * The committed state of a member: its journal and the fence table that summarises it. The log carries records that the
@@ -14,11 +15,15 @@ import io.fencegate.journal.recovery.RecordView;
  * <p>The journal may be ahead of the log, after a restart or a copy. Records that it already has are skipped, and the
  * last of them is compared.
  *
- * <p>The service thread; applying does not allocate.
+ * <p>An atomic batch is applied only once the log has delivered all of it. If its leader is deposed before that, the
+ * next leader continues after the record before it, and every member drops the part at that entry.
+ *
+ * <p>The service thread; applying does not allocate after warm-up.
  */
 public final class ReplicaState {
     private final OpenRequest fence = new OpenRequest();
     private final RecordRef stored = new RecordRef();
+    private final PartialBatch partial = new PartialBatch();
     private final OffHeapFenceTable fences;
     private final ReplicaJournal journal;
     private final boolean hasKey;
@@ -73,6 +78,12 @@ public final class ReplicaState {
                     + Long.toHexString(journalId) + " journalIdOfCluster=" + Long.toHexString(batchJournalId)
                     + "; move the member's directory away, so that it copies the cluster's journal");
         }
+        if (partial.count() > 0
+                && previousPosition == loggedPosition + partial.count()
+                && previousFingerprint == partial.lastFingerprint()) {
+            return;
+        }
+        partial.clear();
         if (loggedPosition != 0 && (previousPosition != loggedPosition || previousFingerprint != loggedFingerprint)) {
             throw DivergedJournalException.ofLog("applied=" + loggedPosition
                     + ", but the log continues after another record at position=" + previousPosition);
@@ -93,16 +104,19 @@ public final class ReplicaState {
      * @param record borrowed; its checksum is its fingerprint
      */
     public void onRecord(final RecordView record) {
-        if (!record.isIntact() || record.position() != loggedPosition + 1) {
+        final long expected = loggedPosition + partial.count() + 1;
+        if (!record.isIntact() || record.position() != expected) {
             throw new IllegalStateException("the log holds an invalid record: position=" + record.position()
-                    + " expected=" + (loggedPosition + 1) + " defect=" + record.defect());
+                    + " expected=" + expected + " defect=" + record.defect());
         }
-        if (record.position() > position) {
-            apply(record);
-            position = record.position();
-            fingerprint = record.crc();
+        for (RecordView next = partial.offer(record); next != null; next = partial.poll()) {
+            if (next.position() > position) {
+                apply(next);
+                position = next.position();
+                fingerprint = next.crc();
+            }
+            onLogged(next.position(), next.crc());
         }
-        onLogged(record.position(), record.crc());
     }
 
     /**
@@ -124,6 +138,11 @@ public final class ReplicaState {
     /** {@return the last record that the log has delivered, which is the same on all members at one log position} */
     public LogPoint logged() {
         return loggedPosition == 0 ? LogPoint.NONE : new LogPoint(journalId, loggedPosition, loggedFingerprint);
+    }
+
+    /** {@return a copy of the records after {@link #logged()}, end to end, that wait for the rest of their batch} */
+    public DirectBuffer partialBatch() {
+        return partial.copy();
     }
 
     /** {@return the position of the journal's last record} */
@@ -157,6 +176,9 @@ public final class ReplicaState {
     private void apply(final RecordView record) {
         switch (record.kind()) {
             case WRITE_ACCEPTED -> {
+                if (record.batchCount() > 1 && record.batchIndex() == 0) {
+                    journal.beginBatch(record.batchCount(), partial.payloadLength());
+                }
                 final long locator = journal.append(record);
                 stored.set(
                         journal.generation(),
@@ -172,8 +194,20 @@ public final class ReplicaState {
                 fences.reclaim(record.handle());
                 journal.append(record);
             }
-            case REQUEST_REFUSED -> journal.append(record);
+            case OFFSETS_ASSIGNED -> {
+                assignOffsets(record);
+                journal.append(record);
+            }
+            case REQUEST_REFUSED, RESOURCE_TRIMMED -> journal.append(record);
             default -> throw new IllegalStateException("the log holds an unexpected record: kind=" + record.kind());
+        }
+    }
+
+    private void assignOffsets(final RecordView record) {
+        if (record.isNumbering()) {
+            fences.isNumbered(true);
+        } else {
+            fences.assignOffsets(record.handle(), record.offsetTrimmed(), record.offsetNext());
         }
     }
 
