@@ -2,6 +2,8 @@ package io.fencegate.client;
 
 import io.fencegate.client.error.LoginRefusedException;
 import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.fetch.FetchLinks;
+import io.fencegate.client.fetch.PendingList;
 import io.fencegate.client.gateway.GatewayLink;
 import io.fencegate.client.lease.AccessCalls;
 import io.fencegate.client.lease.Healer;
@@ -21,6 +23,8 @@ import io.fencegate.client.link.AeronLink;
 import io.fencegate.client.link.CallTimer;
 import io.fencegate.client.link.ClientThread;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.client.replay.RecordReplay;
 import io.fencegate.client.replay.ReplayRange;
 import io.fencegate.client.session.lease.HeldLease;
@@ -68,6 +72,7 @@ public final class FencegateClient implements AutoCloseable {
     private final AeronLink link;
     private final LeaseCalls leases;
     private final GatewayLinks gateways;
+    private final FetchLinks fetches;
     private boolean isClosed;
 
     private FencegateClient(final ClientConfig shared) {
@@ -85,6 +90,13 @@ public final class FencegateClient implements AutoCloseable {
         this.gateways = config.gatewayChannel() == null
                 ? null
                 : new GatewayLinks(config, link, thread, others -> timer(() -> others.getAsInt() + pollLeases()));
+        this.fetches = gateways == null
+                ? null
+                : new FetchLinks(
+                        new GatewayLink.Settings(
+                                config.gatewayChannel(), config.login(), clientId(), config.label(), config.times()),
+                        link,
+                        thread);
     }
 
     /**
@@ -379,6 +391,74 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     /**
+     * Starts to read a resource from an offset, up to the last record that is acknowledged now. The read is complete or
+     * fails, and is linearizable with writes. A resource without records is empty.
+     *
+     * @param resource the resource name
+     * @param offset of the first record, or {@link io.fencegate.client.log.Offsets#FIRST}
+     * @return the reader, which the caller polls and closes
+     * @throws IllegalArgumentException if the name or the offset is invalid
+     */
+    public LogReader read(final String resource, final long offset) {
+        return new LogReader(logCalls(), resource, offset, false);
+    }
+
+    /**
+     * Starts to follow a resource: to read it from an offset, and then each new record. All reads and follows share one
+     * connection to each gateway.
+     *
+     * @param resource the resource name, which need not exist yet
+     * @param offset of the first record, at most the next one; or one of the {@link io.fencegate.client.log.Offsets}
+     * @return the reader, which the caller polls and closes
+     * @throws IllegalArgumentException if the name or the offset is invalid
+     */
+    public LogReader follow(final String resource, final long offset) {
+        return new LogReader(logCalls(), resource, offset, true);
+    }
+
+    /**
+     * Starts to maintain a state from a resource's records and snapshots.
+     *
+     * @param resource the resource name
+     * @param state an empty state
+     * @return the log, which the caller polls and closes
+     * @throws IllegalArgumentException if the name is invalid
+     */
+    public PolledLog log(final String resource, final LogState state) {
+        return new PolledLog(logCalls(), resource, state);
+    }
+
+    /**
+     * Lists the resources that have records and that this client may use, in all partitions. It throws what {@link
+     * #list(String, String, int)} throws.
+     *
+     * @param prefix the start of the resource names; empty matches all
+     * @return the resources, in byte order of their names
+     */
+    public List<ResourceInfo> list(final String prefix) {
+        return list(prefix, "", Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns one page of {@link #list(String)}.
+     *
+     * @param prefix the start of the resource names; empty matches all
+     * @param after the last name of the previous page; empty for the first page
+     * @param limit the most entries; only the last page has fewer
+     * @return the resources, in byte order of their names
+     * @throws io.fencegate.client.error.RefusedException if a gateway refuses
+     * @throws io.fencegate.client.error.NotReachableException if any partition does not respond in time
+     */
+    public List<ResourceInfo> list(final String prefix, final String after, final int limit) {
+        return logCalls().list(new PendingList(prefix, after, limit));
+    }
+
+    private LogCalls logCalls() {
+        fetchLinks();
+        return new LogCalls(this, thread, timer(() -> link.poll() + pollGateway() + pollLeases()), config);
+    }
+
+    /**
      * Runs one non-blocking duty cycle: receives responses, renews kept leases, calls listeners, reconnects and sends
      * keep-alives.
      *
@@ -399,7 +479,7 @@ public final class FencegateClient implements AutoCloseable {
     }
 
     private int pollGateway() {
-        return gateways == null ? 0 : gateways.poll();
+        return gateways == null ? 0 : gateways.poll() + fetches.poll();
     }
 
     /** {@return an Agrona agent whose duty cycle is {@link #poll()} and which closes this client when it closes} */
@@ -437,7 +517,7 @@ public final class FencegateClient implements AutoCloseable {
         if (leases != null && (isClosed || !leases.checkSession())) {
             return "sequencer";
         }
-        return gateways != null && (isClosed || !gateways.checkSessions()) ? "gateway" : null;
+        return gateways != null && (isClosed || !gateways.checkSessions() || fetches.isAnyMissed()) ? "gateway" : null;
     }
 
     /**
@@ -475,11 +555,25 @@ public final class FencegateClient implements AutoCloseable {
      * @return the link to its gateway
      */
     public GatewayLink gatewayLink(final String resource) {
+        checkGateway();
+        return gateways.of(resource);
+    }
+
+    /**
+     * Internal: gives the thread-safe API access to reads and follows.
+     *
+     * @return the links that carry them
+     */
+    public FetchLinks fetchLinks() {
+        checkGateway();
+        return fetches;
+    }
+
+    private void checkGateway() {
         if (isClosed || gateways == null) {
             throw new IllegalStateException(
                     isClosed ? "The client is closed." : "The client has no gateway. Use ClientConfig.withGateway.");
         }
-        return gateways.of(resource);
     }
 
     /**
@@ -492,7 +586,7 @@ public final class FencegateClient implements AutoCloseable {
         final boolean wasInterrupted = Thread.interrupted();
         try {
             isClosed = true;
-            CloseHelper.quietCloseAll(gateways, leases, link);
+            CloseHelper.quietCloseAll(fetches, gateways, leases, link);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

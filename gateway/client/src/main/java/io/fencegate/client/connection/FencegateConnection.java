@@ -7,10 +7,15 @@ import io.fencegate.client.connection.engine.ClientLoop;
 import io.fencegate.client.connection.engine.LockTable;
 import io.fencegate.client.connection.engine.Queries;
 import io.fencegate.client.connection.engine.Reachability;
+import io.fencegate.client.connection.engine.SharedReads;
 import io.fencegate.client.external.LockService;
 import io.fencegate.client.link.JvmFlags;
+import io.fencegate.client.log.LogRecord;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.log.ResourceInfo;
 import io.fencegate.core.grant.ResourceName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -18,7 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * A thread-safe connection that provides locks, leader elections and fenced writes. One per process is enough.
+ * A thread-safe connection that provides locks, leader elections, fenced writes and replicated logs. One per process is
+ * enough.
  *
  * <pre>{@code
  * try (var gate = FencegateConnection.connect("fencegate://seq0,seq1,seq2?gateway=gw");
@@ -40,6 +46,7 @@ public final class FencegateConnection implements AutoCloseable {
     private final ClientLoop loop;
     private final LockTable locks;
     private final Queries queries;
+    private final SharedReads reads;
     private final Reachability reachability;
     private final boolean hasSequencer;
 
@@ -50,6 +57,7 @@ public final class FencegateConnection implements AutoCloseable {
         this.loop = new ClientLoop(new Connector(url, timeout, hasSequencer), timeout);
         this.locks = new LockTable(loop, service);
         this.queries = new Queries(loop);
+        this.reads = new SharedReads(loop);
         this.reachability = new Reachability(loop, url.toString().replaceAll("\\p{Cc}", "?"));
         loop.start();
     }
@@ -188,6 +196,90 @@ public final class FencegateConnection implements AutoCloseable {
     public Optional<LastRecord> read(final String name) {
         checkName(name);
         return queries.read(name);
+    }
+
+    /**
+     * Streams a resource's records from an offset, up to the last one that was acknowledged before the call. The read
+     * is complete or throws. A resource without records is empty. Snapshots are skipped.
+     *
+     * @param name the resource name
+     * @param offset of the first record, or {@link io.fencegate.client.log.Offsets#FIRST}
+     * @param handler receives the records in order, on the calling thread; its exception ends the read
+     * @return the resource's next offset, from which to read or follow on
+     * @throws io.fencegate.client.error.HistoryTrimmedException if a requested record has been removed
+     * @throws io.fencegate.client.error.HistoryChangedException if the resource is deleted during the read
+     * @throws io.fencegate.client.error.OffsetMismatchException if the offset is above the next one
+     * @throws io.fencegate.client.error.NotReachableException if the gateway does not respond in time, or the thread is
+     *     interrupted
+     */
+    public long read(final String name, final long offset, final Consumer<? super LogRecord> handler) {
+        checkName(name);
+        return reads.read(name, offset, Objects.requireNonNull(handler, "handler"));
+    }
+
+    /**
+     * Follows a resource: delivers its records from an offset, and then each new one, without a gap or a repeat across
+     * restarts and leader changes. It returns once the gateway has accepted the offset, and until then throws what
+     * {@link #read(String, long, Consumer)} throws. Snapshots are skipped.
+     *
+     * @param name the resource name, which need not exist yet
+     * @param offset of the first record, at most the next one; or one of the {@link io.fencegate.client.log.Offsets}
+     * @param handler receives one record at a time on a background thread; it may block, and its exception ends the
+     *     follow
+     * @return the follower, which the caller closes
+     */
+    public Follower follow(final String name, final long offset, final Consumer<? super LogRecord> handler) {
+        checkName(name);
+        return new Follower(reads, name, offset, Objects.requireNonNull(handler, "handler"));
+    }
+
+    /**
+     * Returns a replicated log whose lock has the connection's TTL, 30 s by default.
+     *
+     * @param name the name of the resource and of its lock
+     * @param state an empty state, to which the log applies the resource's records from now on
+     * @return the log, as a standby
+     */
+    public ReplicatedLog log(final String name, final LogState state) {
+        return log(name, state, url.ttl().orElse(TTL_DEFAULT));
+    }
+
+    /**
+     * Returns a replicated log. It does not acquire the lock, and does not wait for the gateway.
+     *
+     * @param name the name of the resource and of its lock
+     * @param state an empty state, to which the log applies the resource's records from now on
+     * @param ttl how long a dead holder delays a take-over, 50 ms to 24 h
+     * @return the log, as a standby
+     * @throws IllegalStateException if the connection has no gateway
+     */
+    public ReplicatedLog log(final String name, final LogState state, final Duration ttl) {
+        return new ReplicatedLog(mutex(name, ttl), reads, Objects.requireNonNull(state, "state"));
+    }
+
+    /**
+     * Lists the resources that have records and that this connection may use, in all partitions. It throws what {@link
+     * #list(String, String, int)} throws.
+     *
+     * @param prefix the start of the resource names; empty matches all
+     * @return the resources, in byte order of their names
+     */
+    public List<ResourceInfo> list(final String prefix) {
+        return list(prefix, "", Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns one page of {@link #list(String)}.
+     *
+     * @param prefix the start of the resource names; empty matches all
+     * @param after the last name of the previous page; empty for the first page
+     * @param limit the most entries; only the last page has fewer
+     * @return the resources, in byte order of their names
+     * @throws io.fencegate.client.error.RefusedException if a gateway refuses
+     * @throws io.fencegate.client.error.NotReachableException if any partition does not respond in time
+     */
+    public List<ResourceInfo> list(final String prefix, final String after, final int limit) {
+        return reads.list(prefix, after, limit);
     }
 
     /** {@return the id under which this connection holds leases} */

@@ -180,6 +180,10 @@ public final class RecordQueue {
         return buffer.getInt(current + BATCH_COUNT);
     }
 
+    public boolean isLastOfBatch() {
+        return batchIndex() + 1 == batchCount();
+    }
+
     /** Returns whether the record has one of the {@link io.fencegate.codecs.RecordFlags}, or {@link #LOAD}. */
     public boolean has(final int flag) {
         return (buffer.getInt(current + FLAGS) & flag) != 0;

@@ -1,0 +1,213 @@
+package io.fencegate.client;
+
+import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.fetch.FetchLink;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.session.reader.RecordQueue;
+import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.client.takeover.LogReplica;
+import io.fencegate.client.takeover.LogWriter;
+import io.fencegate.client.takeover.RecordFeed;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The polling client's form of {@code ReplicatedLog}, with its guarantees and exceptions: a {@link LogState} that is
+ * built from a resource's records. The caller acquires and renews the lease, and opens the writer.
+ *
+ * <p>Not thread-safe: use it on its client's thread. The state is called only inside this class's methods.
+ */
+public final class PolledLog implements AutoCloseable {
+    private final LogCalls calls;
+    private final String resource;
+    private final LogReplica replica;
+    private Writer writer;
+
+    PolledLog(final LogCalls calls, final String resource, final LogState state) {
+        this.calls = calls;
+        this.resource = resource;
+        replica = new LogReplica(
+                resource, Objects.requireNonNull(state, "state"), (request, isFollowing) -> new Feed(request));
+        replica.follow();
+    }
+
+    /**
+     * As a standby, applies the records that have arrived. It blocks only to load a snapshot, and polls the client
+     * meanwhile. If an outage interrupts that, the state is incomplete while {@link #nextOffset()} throws.
+     *
+     * @return the work count; 0 if idle
+     */
+    public int poll() {
+        return replica.poll();
+    }
+
+    /** Blocks until every record that was acknowledged before the call is applied. */
+    public void catchUp() {
+        replica.catchUp();
+    }
+
+    /**
+     * Marks the resource as kept, and blocks until the state reflects every record of the earlier holders.
+     *
+     * @param opened a writer that was just opened, and that the caller uses for nothing else until {@link #stepDown()}
+     * @throws IllegalArgumentException if it is a writer of another resource
+     */
+    public void takeOver(final FencedWriter opened) {
+        if (!opened.resource().equals(resource)) {
+            throw new IllegalArgumentException(
+                    "The writer is for another resource: resource=" + resource + " writer=" + opened.resource());
+        }
+        final Writer next = new Writer(opened);
+        replica.takeOver(next);
+        writer = next;
+    }
+
+    /**
+     * Appends records as one atomic batch, and applies them once they are acknowledged. Any failure of the write, other
+     * than a refusal as too large or for a full disk, makes this a standby again.
+     *
+     * @param records 1 to 1,000 records of at most 1 MiB in total
+     * @return the offset of the first one
+     * @throws IllegalStateException if this is a standby
+     */
+    public long append(final List<byte[]> records) {
+        return replica.append(writer, records);
+    }
+
+    /**
+     * Streams the state to the gateway, and then trims the records that it covers. It fails as {@link #append} does.
+     *
+     * @return the snapshot's offset, which is now the resource's first
+     */
+    public long snapshot() {
+        return replica.snapshot(writer);
+    }
+
+    /** {@return whether this log has taken over, and has not become a standby since} */
+    public boolean isHolder() {
+        return replica.isHeldBy(writer);
+    }
+
+    /** Becomes a standby again. The caller closes the writer, and releases the lease. */
+    public void stepDown() {
+        replica.stepDown(writer);
+    }
+
+    /**
+     * Returns the offset after the last record that the state reflects.
+     *
+     * @return the offset
+     * @throws io.fencegate.client.error.NotReachableException while the load of a snapshot is incomplete
+     */
+    public long nextOffset() {
+        replica.checkReadable();
+        return replica.nextOffset();
+    }
+
+    /** Stops following. It does not close the writer. */
+    @Override
+    public void close() {
+        replica.close();
+    }
+
+    /** A cursor on the client's link. */
+    private final class Feed implements RecordFeed {
+        private final CursorRequest request;
+        private final FetchLink link;
+
+        Feed(final CursorRequest request) {
+            this.request = request;
+            link = calls.start(request);
+        }
+
+        @Override
+        public RecordQueue poll() {
+            return takeAfter(false);
+        }
+
+        @Override
+        public RecordQueue take() {
+            return takeAfter(true);
+        }
+
+        private RecordQueue takeAfter(final boolean waits) {
+            calls.thread().enterAlone();
+            try {
+                calls.checkOpen();
+                if (waits) {
+                    calls.awaitRecords(request);
+                } else {
+                    link.poll();
+                }
+                return request.takeReady();
+            } finally {
+                calls.thread().exit(true);
+            }
+        }
+
+        @Override
+        public long offsetFirst() {
+            return request.cursor().offsetFirst();
+        }
+
+        @Override
+        public void close() {
+            calls.stop(request);
+        }
+    }
+
+    /** Writes with the caller's writer. */
+    private static final class Writer implements LogWriter {
+        private final FencedWriter target;
+        private Receipt lastChunk;
+
+        Writer(final FencedWriter target) {
+            this.target = target;
+        }
+
+        @Override
+        public long token() {
+            return target.grant().token();
+        }
+
+        @Override
+        public ResourceTail tail() {
+            return target.tail();
+        }
+
+        @Override
+        public Written append(final long offset, final List<byte[]> payloads) {
+            return written(target.writeAtomicIfNext(offset, payloads).get(payloads.size() - 1));
+        }
+
+        @Override
+        public void trim(final long before) {
+            target.trim(before);
+        }
+
+        @Override
+        public int chunkLengthMax() {
+            return target.batchPayloadLengthMax();
+        }
+
+        @Override
+        public void writeChunk(final Batch chunk) {
+            target.queue(chunk);
+        }
+
+        @Override
+        public void flushChunks() {
+            lastChunk = target.awaitQueued();
+        }
+
+        @Override
+        public Written lastChunk() {
+            return written(lastChunk);
+        }
+
+        private static Written written(final Receipt receipt) {
+            return new Written(receipt.offset(), receipt.generation(), receipt.position());
+        }
+    }
+}

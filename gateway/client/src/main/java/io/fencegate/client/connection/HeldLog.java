@@ -1,0 +1,183 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.Receipt;
+import io.fencegate.client.error.LockLostException;
+import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.client.takeover.LogRecords;
+import io.fencegate.client.takeover.LogReplica;
+import io.fencegate.client.takeover.LogWriter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * One tenure as the holder of a {@link ReplicatedLog}. It ends when it is closed, when the lock is lost, and when a
+ * write times out or has an unknown outcome. The log then follows again, and so applies such a write if it was stored.
+ *
+ * <p>Thread-safe; calls run one at a time. They ignore interrupts, and preserve the flag.
+ */
+public final class HeldLog implements AutoCloseable {
+    private final ReplicatedLog log;
+    private final LogReplica replica;
+    private final HeldLock lock;
+    private final LogWriter writer = new Writer();
+
+    HeldLog(final ReplicatedLog log, final LogReplica replica, final HeldLock lock) {
+        this.log = log;
+        this.replica = replica;
+        this.lock = lock;
+    }
+
+    /**
+     * Appends records as one atomic batch, and applies them to the state on this thread once they are acknowledged.
+     *
+     * @param records 1 to 1,000 records of at most 1 MiB in total
+     * @return the offset of the first one
+     * @throws LockLostException if the lock is lost; nothing was written
+     * @throws io.fencegate.client.error.RefusedException if the batch is too large or the disk is full; nothing was
+     *     written, and the tenure goes on
+     * @throws io.fencegate.client.error.NotReachableException on a timeout; the outcome may be unknown
+     * @throws io.fencegate.client.error.InDoubtException if the response was lost and the lock was then fenced
+     * @throws io.fencegate.client.error.StateFailedException if the records were written, and the state has thrown
+     * @throws IllegalStateException if the tenure has ended for another reason than a lost lock
+     */
+    public long append(final List<byte[]> records) {
+        return whileHeld(() -> replica.append(writer, records));
+    }
+
+    /**
+     * Appends records as {@link #append(List)} does.
+     *
+     * @param records 1 to 1,000 records of at most 1 MiB in total
+     * @return the offset of the first one
+     */
+    public long append(final byte[]... records) {
+        return append(List.of(records));
+    }
+
+    /**
+     * Appends text records in UTF-8, as {@link #append(List)} does.
+     *
+     * @param records 1 to 1,000 records of at most 1 MiB in total
+     * @return the offset of the first one
+     */
+    public long append(final String... records) {
+        return append(LogRecords.payloadsOf(records));
+    }
+
+    /**
+     * Streams the state to the gateway, and then trims the records that it covers. Appends and queries wait meanwhile.
+     * It throws what {@link #append(List)} throws. If the state's {@code save} throws, so does this; nothing is trimmed,
+     * and the tenure goes on. In a resource without records it does nothing.
+     *
+     * @return the snapshot's offset, which is now the resource's first
+     */
+    public long snapshot() {
+        return whileHeld(() -> replica.snapshot(writer));
+    }
+
+    private long whileHeld(final Supplier<Long> write) {
+        return log.locked(() -> {
+            if (!replica.isHeldBy(writer)) {
+                lock.tenure().checkNotLost();
+            }
+            return write.get();
+        });
+    }
+
+    /** {@return the fencing token, which is higher than that of every earlier tenure} */
+    public long token() {
+        return lock.token();
+    }
+
+    /**
+     * Checks the lease by this process's clock, as {@link HeldLock#isHeld()} does.
+     *
+     * @return false once the tenure has ended
+     */
+    public boolean isHeld() {
+        return lock.isHeld();
+    }
+
+    /**
+     * Adds a callback that runs once if the lock is lost, as {@link HeldLock#onLost} does.
+     *
+     * @param listener called on a background thread; it may block
+     * @return this tenure
+     */
+    public HeldLog onLost(final Consumer<? super LockLostException> listener) {
+        lock.onLost(listener);
+        return this;
+    }
+
+    /** Releases the lock, and makes the log a standby again. It does not throw, and a second call does nothing. */
+    @Override
+    public void close() {
+        log.update(() -> replica.stepDown(writer));
+        release();
+    }
+
+    @Override
+    public String toString() {
+        return "HeldLog[" + lock + "]";
+    }
+
+    void release() {
+        lock.close();
+    }
+
+    LogWriter writer() {
+        return writer;
+    }
+
+    /** Writes under the lock. */
+    private final class Writer implements LogWriter {
+        private CompletableFuture<Receipt> lastChunk;
+
+        @Override
+        public long token() {
+            return lock.token();
+        }
+
+        @Override
+        public ResourceTail tail() {
+            return lock.tenure().writes().tail();
+        }
+
+        @Override
+        public Written append(final long offset, final List<byte[]> payloads) {
+            return written(lock.tenure().writes().write(Batch.of(payloads).ifNext(offset)));
+        }
+
+        @Override
+        public void trim(final long before) {
+            lock.trim(before);
+        }
+
+        @Override
+        public int chunkLengthMax() {
+            return lock.tenure().writes().batchPayloadLengthMax();
+        }
+
+        @Override
+        public void writeChunk(final Batch chunk) {
+            lastChunk = lock.tenure().writes().writeAsync(chunk);
+        }
+
+        @Override
+        public void flushChunks() {
+            lock.flush();
+        }
+
+        @Override
+        public Written lastChunk() {
+            return written(lastChunk.join());
+        }
+
+        private static Written written(final Receipt receipt) {
+            return new Written(receipt.offset(), receipt.generation(), receipt.position());
+        }
+    }
+}

@@ -1,0 +1,271 @@
+package io.fencegate.client.connection;
+
+import io.fencegate.client.connection.engine.SharedFeed;
+import io.fencegate.client.connection.engine.SharedReads;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.takeover.LogReplica;
+import io.fencegate.client.takeover.RecordFeed;
+import io.fencegate.codecs.text.NameText;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.agrona.LangUtil;
+
+/**
+ * A resource, its lock, and a {@link LogState} that is built from its records. Every process runs the same code: the log
+ * is a hot standby, which applies the holder's records in the background, until {@link #takeOver()} returns, and again
+ * after that tenure.
+ *
+ * <pre>{@code
+ * try (var log = gate.log("ledger", state);
+ *         var held = log.takeOver()) {
+ *     held.append(withdrawal, deposit);
+ * }
+ * }</pre>
+ *
+ * <p>The log waits through outages. It stops for good, and its methods then throw the cause, after a {@link
+ * io.fencegate.client.error.HistoryTrimmedException} (records are missing, and no snapshot replaces them), a {@link
+ * io.fencegate.client.error.HistoryChangedException}, a {@link io.fencegate.client.error.StateFailedException}, a
+ * {@link io.fencegate.client.error.GatewayWentBackException} or a refused read.
+ *
+ * <p>Thread-safe.
+ */
+public final class ReplicatedLog implements AutoCloseable {
+    /** Guards the replica and the state. Fair, so that a standby that is catching up lets other calls in. */
+    private final ReentrantLock stateLock = new ReentrantLock(true);
+
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+    private final Set<CompletableFuture<?>> acquires = ConcurrentHashMap.newKeySet();
+    private final FencedMutex mutex;
+    private final SharedReads reads;
+    private final LogReplica replica;
+
+    /** The latest tenure, until its lock is released. */
+    private HeldLog held;
+
+    ReplicatedLog(final FencedMutex mutex, final SharedReads reads, final LogState state) {
+        this.mutex = mutex;
+        this.reads = reads;
+        this.replica = new LogReplica(mutex.name(), state, this::start);
+        update(replica::follow);
+    }
+
+    private RecordFeed start(final CursorRequest request, final boolean isFollowing) {
+        final SharedFeed feed = reads.start(request);
+        if (isFollowing) {
+            feed.consumeWith(this::applyArrived);
+        }
+        return feed;
+    }
+
+    private void applyArrived() {
+        update(() -> {
+            try {
+                replica.poll();
+            } catch (final RuntimeException failure) {
+                replica.stop(failure);
+            } catch (final Error failure) {
+                replica.stop(new IllegalStateException("The log has failed: resource=" + name(), failure));
+            }
+        });
+    }
+
+    /**
+     * Waits for the lock, raises the fence, marks the resource as kept, and applies the records that the state still
+     * lacks. The state then reflects every record that any earlier holder has had acknowledged, or ever will. A resource
+     * without records is empty. After an exception the lock is not held.
+     *
+     * @return the tenure, which the caller closes
+     * @throws InterruptedException if the thread is interrupted
+     * @throws NotReachableException if the gateway does not respond in time; the call may be repeated
+     * @throws io.fencegate.client.error.LockLostException if the lock is lost again before the state is complete; the
+     *     call may be repeated
+     * @throws IllegalStateException if the log or the connection is closed
+     */
+    public HeldLog takeOver() throws InterruptedException {
+        return takeOverWith(mutex::acquireAsync, Optional::of).orElseThrow();
+    }
+
+    /**
+     * Like {@link #takeOver()}, but waits for the lock for a limited time, as {@link FencedMutex#tryAcquire} does.
+     *
+     * @param wait the longest wait for the lock; applying the remaining records is not limited
+     * @return the tenure, or empty if the lock stayed taken
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public Optional<HeldLog> tryTakeOver(final Duration wait) throws InterruptedException {
+        return takeOverWith(() -> mutex.tryAcquireAsync(wait), Function.identity());
+    }
+
+    private <T> Optional<HeldLog> takeOverWith(
+            final Supplier<CompletableFuture<T>> start, final Function<T, Optional<HeldLock>> lockOf)
+            throws InterruptedException {
+        checkNotEnded();
+        final Optional<HeldLock> lock = await(start.get(), lockOf);
+        if (lock.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            final HeldLog next = new HeldLog(this, replica, lock.get());
+            updateInterruptibly(() -> {
+                replica.takeOver(next.writer());
+                held = next;
+            });
+            lock.get().tenure().onEnded(next::close);
+            return Optional.of(next);
+        } catch (final InterruptedException | RuntimeException | Error failure) {
+            lock.get().close();
+            throw failure;
+        }
+    }
+
+    /** The wait also ends when the log does. */
+    private <T> Optional<HeldLock> await(final CompletableFuture<T> acquire, final Function<T, Optional<HeldLock>> lockOf)
+            throws InterruptedException {
+        acquires.add(acquire);
+        try {
+            if (completion.isDone()) {
+                acquire.cancel(false);
+            }
+            return lockOf.apply(acquire.get());
+        } catch (final InterruptedException interrupted) {
+            if (!acquire.cancel(false) && !acquire.isCompletedExceptionally()) {
+                lockOf.apply(acquire.join()).ifPresent(HeldLock::close);
+            }
+            throw interrupted;
+        } catch (final CancellationException ended) {
+            checkNotEnded();
+            throw ended;
+        } catch (final ExecutionException failed) {
+            LangUtil.rethrowUnchecked(failed.getCause());
+            throw new IllegalStateException(failed);
+        } finally {
+            acquires.remove(acquire);
+        }
+    }
+
+    private void checkNotEnded() {
+        if (completion.isDone()) {
+            final Throwable failure = completion.handle((none, thrown) -> thrown).join();
+            throw failure instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException("The log is closed: resource=" + name());
+        }
+    }
+
+    /**
+     * Applies every record that was acknowledged before the call, so that a {@link #query} after it is linearizable.
+     *
+     * @throws InterruptedException if the thread is interrupted
+     * @throws NotReachableException if the gateway does not respond in time
+     */
+    public void catchUp() throws InterruptedException {
+        updateInterruptibly(replica::catchUp);
+    }
+
+    /**
+     * Reads the state while nothing else uses it, between two batches. A standby's state may lag behind the holder's.
+     * The reader may append, which makes a check and its append atomic among this process's threads.
+     *
+     * @param <T> the type of the result
+     * @param reader reads the state, on the calling thread
+     * @return the reader's result
+     * @throws NotReachableException if an outage has interrupted the load of a snapshot, until it is loaded
+     */
+    public <T> T query(final Supplier<T> reader) {
+        Objects.requireNonNull(reader, "reader");
+        return locked(() -> {
+            replica.checkReadable();
+            return reader.get();
+        });
+    }
+
+    /** {@return the offset after the last record that the state reflects} It throws what {@link #query} throws. */
+    public long nextOffset() {
+        return query(replica::nextOffset);
+    }
+
+    /** {@return the name of the resource and of its lock} */
+    public String name() {
+        return mutex.name();
+    }
+
+    /** {@return a future that completes on {@link #close()}, or fails with the exception that has stopped the log} */
+    public CompletableFuture<Void> completion() {
+        return completion.copy();
+    }
+
+    /** Stops following, releases the lock if it is held, and fails waiting take-overs. The state stays as it is. */
+    @Override
+    public void close() {
+        replica.cancel();
+        update(replica::close);
+        end(null);
+    }
+
+    @Override
+    public String toString() {
+        return "ReplicatedLog[" + NameText.printable(name()) + "]";
+    }
+
+    void update(final Runnable change) {
+        locked(() -> {
+            change.run();
+            return null;
+        });
+    }
+
+    <T> T locked(final Supplier<T> action) {
+        stateLock.lock();
+        try {
+            return action.get();
+        } finally {
+            unlock();
+        }
+    }
+
+    private void updateInterruptibly(final Runnable change) throws InterruptedException {
+        stateLock.lockInterruptibly();
+        try {
+            change.run();
+        } catch (final NotReachableException unreachable) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw unreachable;
+        } finally {
+            unlock();
+        }
+    }
+
+    /** Then does what the replica's new state calls for, which may block or run the application's code. */
+    private void unlock() {
+        final HeldLog ended = held != null && !replica.isHeldBy(held.writer()) ? held : null;
+        final RuntimeException failure = replica.isCancelled() ? null : replica.failure();
+        held = ended == null ? held : null;
+        stateLock.unlock();
+        if (ended != null) {
+            ended.release();
+        }
+        if (failure != null && end(failure)) {
+            reads.reportEnd("The log " + name(), failure);
+        }
+    }
+
+    /** Returns false if the log has ended already. */
+    private boolean end(final RuntimeException failure) {
+        final boolean isFirst = failure == null ? completion.complete(null) : completion.completeExceptionally(failure);
+        acquires.forEach(acquire -> acquire.cancel(false));
+        return isFirst;
+    }
+}

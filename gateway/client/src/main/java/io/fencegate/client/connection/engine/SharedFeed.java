@@ -1,0 +1,176 @@
+package io.fencegate.client.connection.engine;
+
+import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.session.PatientClock;
+import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.RecordQueue;
+import io.fencegate.client.takeover.RecordFeed;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Hands a cursor's records from the loop to one consumer at a time. The cursor fetches only as fast as the consumer
+ * takes, and a thread is used only while there is something to take.
+ *
+ * <p>Public methods are thread-safe; the others need the loop's mutex.
+ */
+public final class SharedFeed implements RecordFeed {
+    private static final long PARK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final ClientLoop loop;
+    private final SharedReads owner;
+    private final CursorRequest request;
+    private final FetchCursor cursor;
+    private final Runnable delivery = this::deliver;
+    private Runnable consumer;
+    private Thread waiter;
+    private boolean isScheduled;
+    private boolean isConnectionClosed;
+    private boolean isClosed;
+
+    SharedFeed(final ClientLoop loop, final SharedReads owner, final CursorRequest request) {
+        this.loop = loop;
+        this.owner = owner;
+        this.request = request;
+        this.cursor = request.cursor();
+        request.observe(this::onChange);
+    }
+
+    /**
+     * From now on runs a consumer in the background, on one thread at a time, for as long as {@link #poll} would return
+     * records or throw. After an exception from that, the consumer must close this feed.
+     */
+    public void consumeWith(final Runnable action) {
+        loop.update(() -> {
+            consumer = action;
+            onChange();
+        });
+    }
+
+    /** Waits until the gateway has accepted the offset, or throws why not. */
+    public void awaitStart() {
+        await(() -> request.responses() > 0 || isReady());
+        loop.locked(() -> {
+            checkFailure();
+            return null;
+        });
+    }
+
+    @Override
+    public RecordQueue poll() {
+        return loop.locked(this, SharedFeed::takeReady);
+    }
+
+    @Override
+    public RecordQueue take() {
+        await(this::isReady);
+        return poll();
+    }
+
+    private void await(final BooleanSupplier condition) {
+        final PatientClock clock = new PatientClock(System.nanoTime());
+        long progressNs = 0;
+        long responses = -1;
+        try {
+            while (true) {
+                final long seen = loop.locked(() -> {
+                    waiter = Thread.currentThread();
+                    return condition.getAsBoolean() ? -1 : request.responses();
+                });
+                final long nowNs = clock.advance(System.nanoTime());
+                if (seen != responses) {
+                    responses = seen;
+                    progressNs = nowNs;
+                    loop.wake();
+                }
+                if (Thread.currentThread().isInterrupted() || nowNs - progressNs > loop.timeoutNs()) {
+                    throw loop.locked(request, CursorRequest::unreachable);
+                }
+                if (seen < 0) {
+                    return;
+                }
+                LockSupport.parkNanos(PARK_MAX_NS);
+            }
+        } finally {
+            loop.locked(() -> waiter = null);
+        }
+    }
+
+    private boolean isReady() {
+        return cursor.records().hasNext() || cursor.isEnded() || isConnectionClosed || isClosed;
+    }
+
+    private RecordQueue takeReady() {
+        checkFailure();
+        if (loop.isDamaged()) {
+            request.detach();
+        }
+        return request.takeReady();
+    }
+
+    private void checkFailure() {
+        if (isConnectionClosed) {
+            throw loop.closedException();
+        }
+        if (isClosed) {
+            throw new IllegalStateException("The read is closed: resource=" + request.resource());
+        }
+        request.checkFailure();
+    }
+
+    @Override
+    public long offsetFirst() {
+        return loop.locked(cursor, FetchCursor::offsetFirst);
+    }
+
+    /** See {@link FetchCursor#offsetToDeliver}. */
+    public long offsetToDeliver() {
+        return loop.locked(cursor, FetchCursor::offsetToDeliver);
+    }
+
+    @Override
+    public void close() {
+        loop.locked(() -> {
+            isClosed = true;
+            request.detach();
+            owner.remove(this);
+            return null;
+        });
+    }
+
+    CursorRequest request() {
+        return request;
+    }
+
+    void onClosing() {
+        isConnectionClosed = true;
+        onChange();
+    }
+
+    private void onChange() {
+        if (waiter != null || isReady()) {
+            owner.onRecords();
+            LockSupport.unpark(waiter);
+        }
+        if (!isScheduled && isDue()) {
+            loop.callbacks().execute(delivery);
+            isScheduled = true;
+        }
+    }
+
+    private boolean isDue() {
+        return consumer != null && !isClosed && isReady();
+    }
+
+    private void deliver() {
+        do {
+            Callbacks.runGuarded(consumer);
+        } while (loop.locked(this, SharedFeed::staysScheduled));
+    }
+
+    private boolean staysScheduled() {
+        isScheduled = isDue();
+        return isScheduled;
+    }
+}

@@ -1,0 +1,28 @@
+package io.fencegate.client.error;
+
+import io.fencegate.core.grant.Verdict;
+
+/**
+ * Thrown when the records that a reader has seen are no longer the start of its resource: the resource was deleted, or
+ * the gateway has lost some of them. The verdict is {@code HISTORY_CHANGED}.
+ */
+public final class HistoryChangedException extends RefusedException {
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Creates the exception.
+     *
+     * @param resource the resource name
+     * @param offset the offset at which the reader wanted to continue
+     */
+    public HistoryChangedException(final String resource, final long offset) {
+        super(
+                new Explanation(
+                        "The resource was deleted, or the gateway has lost records that were read",
+                        "Discard what was built from them, and read again from the start."),
+                Verdict.HISTORY_CHANGED,
+                resource,
+                0,
+                offset < 0 ? "" : "offset=" + offset);
+    }
+}

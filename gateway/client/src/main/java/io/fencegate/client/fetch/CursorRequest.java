@@ -1,0 +1,131 @@
+package io.fencegate.client.fetch;
+
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.GatewayWentBackException;
+import io.fencegate.client.error.HistoryChangedException;
+import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.OffsetMismatchException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.log.Offsets;
+import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.LogPosition;
+import io.fencegate.client.session.reader.RecordQueue;
+import io.fencegate.client.session.writer.GatewayIdentity;
+import io.fencegate.core.grant.ResourceName;
+import io.fencegate.core.grant.Verdict;
+import java.nio.charset.StandardCharsets;
+
+/** Runs a {@link FetchCursor} on a link, and turns its failure into an exception. Used on the client's thread. */
+public final class CursorRequest extends LinkRequest {
+    private final String resource;
+    private final byte[] name;
+    private final FetchCursor cursor;
+    private final boolean loadsSnapshots;
+
+    /** Throws {@link IllegalArgumentException} if the name or the offset is invalid. */
+    public CursorRequest(
+            final String resource,
+            final LogPosition start,
+            final boolean isFollowing,
+            final FetchCursor.Snapshots snapshots) {
+        if (!ResourceName.isValid(resource)) {
+            throw new IllegalArgumentException(ResourceName.RULE + ": resource=" + resource);
+        }
+        if (start.offset() < 0 && start.offset() != Offsets.FIRST && start.offset() != Offsets.NEXT) {
+            throw new IllegalArgumentException(
+                    "The offset must be 0 or more, Offsets.FIRST or Offsets.NEXT: offset=" + start.offset());
+        }
+        this.resource = resource;
+        this.name = resource.getBytes(StandardCharsets.UTF_8);
+        this.cursor = new FetchCursor(start, isFollowing, snapshots);
+        this.loadsSnapshots = snapshots == FetchCursor.Snapshots.LOAD;
+    }
+
+    public String resource() {
+        return resource;
+    }
+
+    public FetchCursor cursor() {
+        return cursor;
+    }
+
+    /** Sends the next fetch, if it has waited for the consumer to take records. */
+    public void onConsumed() {
+        if (link != null && cursor.wantsFetch()) {
+            link.sendSoon(this);
+        }
+    }
+
+    /** Moves the whole batches that have arrived to a new queue. Returns null if there are none, or throws. */
+    public RecordQueue takeReady() {
+        checkFailure();
+        if (!cursor.records().hasNext()) {
+            return null;
+        }
+        final RecordQueue records = cursor.records().takeReady();
+        onConsumed();
+        return records;
+    }
+
+    /** Throws the cursor's failure, once the records before it have been taken. */
+    public void checkFailure() {
+        if (cursor.failure() != null && !cursor.records().hasNext()) {
+            throw failure();
+        }
+    }
+
+    private FencegateException failure() {
+        final GatewayIdentity found = cursor.gatewayFound();
+        if (found != null) {
+            final GatewayIdentity known = cursor.gateway();
+            return new GatewayWentBackException(
+                    known.journalId(), known.generation(), found.journalId(), found.generation());
+        }
+        final String check = cursor.failedCheck().isEmpty() ? "" : " detectedBy=client check=" + cursor.failedCheck();
+        return switch (cursor.failure()) {
+            case TRIMMED -> new HistoryTrimmedException(resource, cursor.offsetFirst(), loadsSnapshots);
+            case HISTORY_CHANGED -> new HistoryChangedException(resource, cursor.recordOffset());
+            case OFFSET_MISMATCH -> new OffsetMismatchException(resource, 0, cursor.recordOffset(), cursor.offsetNext());
+            case CORRUPT_PAYLOAD ->
+                new RefusedException(Verdict.CORRUPT_PAYLOAD, resource, 0, "offset=" + cursor.recordOffset() + check);
+            default -> new RefusedException(cursor.failure(), resource, 0, "");
+        };
+    }
+
+    /** Returns the exception for a caller whose time has run out. */
+    public NotReachableException unreachable() {
+        return NotReachableException.ofGateway("unreachable=gateway resource=" + resource + outage(), null);
+    }
+
+    @Override
+    boolean wantsRequest() {
+        return cursor.wantsFetch();
+    }
+
+    @Override
+    boolean encode(final FetchConnection connection, final long correlationId) {
+        connection.encodeFetch(correlationId, name, cursor);
+        return cursor.waitMs() > 0;
+    }
+
+    @Override
+    void onSent() {
+        cursor.onSent();
+    }
+
+    @Override
+    void onConnectionLost() {
+        cursor.onConnectionLost();
+    }
+
+    @Override
+    void fail(final Verdict verdict) {
+        cursor.fail(verdict);
+    }
+
+    @Override
+    boolean isEnded() {
+        return cursor.isEnded();
+    }
+}

@@ -1,0 +1,115 @@
+package io.fencegate.client.fetch;
+
+import io.aeron.Aeron;
+import io.fencegate.client.gateway.GatewayConnection;
+import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.codecs.SchemaHistory;
+import io.fencegate.codecs.WireLimits;
+import io.fencegate.codecs.wire.FetchEncoder;
+import io.fencegate.codecs.wire.ListResourcesEncoder;
+import io.fencegate.codecs.wire.MessageHeaderEncoder;
+import io.fencegate.core.grant.Verdict;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * One connection on the replay streams, for fetches and lists. A lost connection stays lost.
+ *
+ * <p>Used on the client's thread. It never blocks, and a fetch does not allocate.
+ */
+final class FetchConnection implements AutoCloseable {
+    /** Two of the longest responses, at Aeron's default MTU. */
+    private static final int FRAGMENT_LIMIT = 100;
+
+    private final UnsafeBuffer request = new UnsafeBuffer(new byte[WireLimits.SEQUENCER_MESSAGE_LENGTH_MAX]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final FetchEncoder fetch = new FetchEncoder();
+    private final ListResourcesEncoder list = new ListResourcesEncoder();
+    private final GatewayConnection streams;
+    private int bodyLength;
+    private String lossReason;
+
+    FetchConnection(final Aeron aeron, final GatewayPlace gateway, final FetchAdapter.Listener listener) {
+        final FetchAdapter adapter = new FetchAdapter(listener);
+        streams = GatewayConnection.ofReplay(
+                aeron,
+                gateway,
+                (buffer, offset, length, frame) -> {
+                    if (!isLost()) {
+                        adapter.onFragment(buffer, offset, length, frame);
+                    }
+                },
+                this::lose);
+    }
+
+    /** Receives responses, and returns the number of fragments. */
+    int poll() {
+        if (isLost() || !streams.isAdded()) {
+            return 0;
+        }
+        final int fragments = streams.poll(FRAGMENT_LIMIT);
+        if (fragments == 0 && streams.isEnded()) {
+            lose("ended=responses");
+        }
+        return fragments;
+    }
+
+    boolean canSend() {
+        return !isLost() && streams.requests() != null && streams.canSend();
+    }
+
+    void encodeFetch(final long correlationId, final byte[] name, final FetchCursor cursor) {
+        bodyLength = fetch.wrapAndApplyHeader(request, 0, header)
+                .correlationId(correlationId)
+                .recordOffset(cursor.recordOffset())
+                .incarnation(cursor.incarnation())
+                .generationLast(cursor.generationLast())
+                .positionLast(cursor.positionLast())
+                .lengthMax(FetchCursor.LENGTH_MAX)
+                .countMax(cursor.countMax())
+                .waitMs(cursor.waitMs())
+                .flags((short) cursor.flags())
+                .putResource(name, 0, name.length)
+                .encodedLength();
+    }
+
+    void encodeList(final long correlationId, final byte[] prefix, final byte[] after, final int countMax) {
+        bodyLength = list.wrapAndApplyHeader(request, 0, header)
+                .correlationId(correlationId)
+                .countMax(countMax)
+                .putPrefix(prefix, 0, prefix.length)
+                .putAfter(after, 0, after.length)
+                .encodedLength();
+    }
+
+    /** Offers the request that was encoded last, and returns whether it was sent. */
+    boolean offer() {
+        SchemaHistory.WIRE.stamp(request);
+        return streams.isSent(streams.requests().offer(request, 0, WireLimits.HEADER_LENGTH + bodyLength));
+    }
+
+    /** See {@link GatewayConnection#logsIn}. */
+    boolean logsIn(final Verdict refusal) {
+        return streams.logsIn(refusal);
+    }
+
+    /** The first reason is kept. */
+    void lose(final String reason) {
+        if (lossReason == null) {
+            lossReason = reason;
+        }
+    }
+
+    boolean isLost() {
+        return lossReason != null;
+    }
+
+    String lossReason() {
+        return lossReason;
+    }
+
+    @Override
+    public void close() {
+        streams.close();
+    }
+}

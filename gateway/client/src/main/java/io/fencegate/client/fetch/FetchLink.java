@@ -1,0 +1,365 @@
+package io.fencegate.client.fetch;
+
+import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
+import io.fencegate.client.gateway.GatewayLink;
+import io.fencegate.client.gateway.GatewayPlace;
+import io.fencegate.client.gateway.GatewaySession;
+import io.fencegate.client.gateway.LeaderFinder;
+import io.fencegate.client.link.ClientThread;
+import io.fencegate.client.log.ResourceInfo;
+import io.fencegate.client.session.Backoff;
+import io.fencegate.client.session.CallTimes;
+import io.fencegate.client.session.PatientClock;
+import io.fencegate.client.session.RetryTimer;
+import io.fencegate.client.session.leader.LeaderSearch;
+import io.fencegate.client.session.leader.SilenceTimer;
+import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.core.grant.Verdict;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Carries all of a client's reads, follows and listings to one gateway over one connection. It connects at first use,
+ * reconnects with backoff for as long as it has requests, and follows the leader of a replicated gateway.
+ *
+ * <p>Used on the client's thread. Nothing blocks, and the cost of a poll does not grow with the number of idle follows.
+ */
+public final class FetchLink implements AutoCloseable {
+    private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(FetchCursor.WAIT_MS);
+    private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Set<LinkRequest> requests = new LinkedHashSet<>();
+    private final Queue<LinkRequest> due = new ArrayDeque<>();
+    private final Queue<LinkRequest> delayed = new ArrayDeque<>();
+    private final Long2ObjectHashMap<LinkRequest> inFlight = new Long2ObjectHashMap<>();
+    private final PatientClock clock = new PatientClock(System.nanoTime());
+    private final SilenceTimer silence = new SilenceTimer();
+    private final Responses listener = new Responses();
+    private final Supplier<Aeron> driver;
+    private final ClientThread thread;
+    private final GatewayPlace gateway;
+    private final Backoff backoff;
+    private final RetryTimer timeout;
+
+    /** Null for a single gateway. */
+    private final LeaderFinder finder;
+
+    private FetchConnection connection;
+    private String lossReason = "reply=none";
+    private long nowNs;
+    private long usedNs;
+    private long delayedNs;
+    private long correlationId;
+    private long responses;
+
+    /** The number of requests in flight that the gateway may not hold. */
+    private int immediateCount;
+
+    private boolean isTimeoutStale;
+
+    /** Until the first response only one request is sent, because the gateway may demand a login. */
+    private boolean isEstablished;
+
+    FetchLink(
+            final String channel,
+            final GatewayLink.Settings settings,
+            final Supplier<Aeron> driver,
+            final ClientThread thread) {
+        final CallTimes times = settings.times();
+        this.driver = driver;
+        this.thread = thread;
+        gateway = GatewayPlace.of(channel, settings.login());
+        backoff = times.newBackoff(bound -> ThreadLocalRandom.current().nextLong(bound + 1));
+        timeout = times.newRetryTimer();
+        finder = gateway.members().isEmpty() ? null : new LeaderFinder(driver, gateway, settings.clientId(), "", times);
+    }
+
+    /** Starts or continues a request. It leaves the link when it ends or is detached. */
+    public void add(final LinkRequest request) {
+        request.detach();
+        if (!request.isEnded()) {
+            requests.add(request);
+            request.link = this;
+            request.isQueued = false;
+            request.onConnectionLost();
+            schedule(request);
+        }
+    }
+
+    void remove(final LinkRequest request) {
+        requests.remove(request);
+        request.link = null;
+        usedNs = clock.advance(System.nanoTime());
+        if (connection == null && requests.isEmpty()) {
+            due.clear();
+            CloseHelper.close(finder);
+        }
+    }
+
+    void sendSoon(final LinkRequest request) {
+        final boolean isOutermost = thread.enter();
+        try {
+            schedule(request);
+            send();
+        } finally {
+            thread.exit(isOutermost);
+        }
+    }
+
+    private void schedule(final LinkRequest request) {
+        if (!request.isQueued && request.wantsRequest()) {
+            due.add(request);
+            request.isQueued = true;
+        }
+    }
+
+    /** Runs a duty cycle, and returns the work count. */
+    public int poll() {
+        if (connection == null) {
+            return requests.isEmpty() ? 0 : reconnect();
+        }
+        final int workCount = send() + connection.poll();
+        nowNs = clock.advance(System.nanoTime());
+        if (!delayed.isEmpty() && nowNs - delayedNs >= RETRY_DELAY_NS) {
+            delayedNs = nowNs;
+            due.addAll(delayed);
+            delayed.clear();
+        }
+        superviseConnection();
+        if (connection.isLost()) {
+            drop();
+        } else if (finder != null) {
+            watchOtherMembers();
+        }
+        return workCount;
+    }
+
+    private void superviseConnection() {
+        if (isTimeoutStale) {
+            isTimeoutStale = false;
+            timeout.next(nowNs + (immediateCount == 0 && isEstablished ? WAIT_NS : 0));
+        }
+        if ((!isEstablished || !inFlight.isEmpty() || !due.isEmpty()) && timeout.isLate(nowNs)) {
+            connection.lose("timedOut=fetch");
+        } else if (requests.isEmpty() && nowNs - usedNs > IDLE_NS) {
+            connection.lose("closed=idle");
+        } else if (isEstablished && inFlight.isEmpty() && due.isEmpty()) {
+            isTimeoutStale = true;
+        }
+    }
+
+    private int send() {
+        int count = 0;
+        while (!due.isEmpty() && connection != null && (isEstablished || inFlight.isEmpty()) && connection.canSend()) {
+            final LinkRequest request = due.peek();
+            if (request.link == this && request.wantsRequest()) {
+                request.isLongPoll = request.encode(connection, correlationId + 1);
+                if (!connection.offer()) {
+                    break;
+                }
+                onSent(request);
+                count++;
+            }
+            due.remove().isQueued = false;
+        }
+        return count;
+    }
+
+    private void onSent(final LinkRequest request) {
+        isTimeoutStale |= isEstablished && (inFlight.isEmpty() || !request.isLongPoll && immediateCount == 0);
+        immediateCount += request.isLongPoll ? 0 : 1;
+        inFlight.put(++correlationId, request);
+        request.onSent();
+    }
+
+    private int reconnect() {
+        nowNs = clock.advance(System.nanoTime());
+        if (!backoff.mayTry(nowNs)) {
+            return 0;
+        }
+        if (finder == null) {
+            return connect(gateway);
+        }
+        if (findsLeader(false)) {
+            return connect(finder.leader());
+        }
+        if (finder.refusal() != null) {
+            failAll(finder.refusal());
+            backoff.onFailure(nowNs);
+        }
+        return 0;
+    }
+
+    private boolean findsLeader(final boolean isConnected) {
+        final GatewaySession welcomed = finder.poll(nowNs, isConnected, !isEstablished || immediateCount > 0);
+        CloseHelper.close(welcomed);
+        return welcomed != null;
+    }
+
+    /**
+     * A dead leader looks like one without new records, so the first silence starts a search of the other members. It
+     * continues when records arrive again, or a slow stream would open new connections for each record.
+     */
+    private void watchOtherMembers() {
+        if (requests.isEmpty()) {
+            finder.close();
+            silence.reset();
+        } else if ((finder.isSearching() || silence.isSilent(nowNs, true, responses)) && findsLeader(true)) {
+            connection.lose("replaced=leader");
+            drop();
+            connect(finder.leader());
+        }
+    }
+
+    private int connect(final GatewayPlace member) {
+        try {
+            final Aeron aeron = driver.get();
+            if (aeron == null) {
+                return 0;
+            }
+            connection = new FetchConnection(aeron, member, listener);
+            silence.reset();
+            isTimeoutStale = true;
+        } catch (final AeronException | IllegalStateException driverLost) {
+            lossReason = "unreachable=mediaDriver";
+            backoff.onFailure(nowNs);
+        }
+        return 1;
+    }
+
+    private void drop() {
+        lossReason = connection.lossReason();
+        connection.close();
+        connection = null;
+        backoff.onFailure(nowNs);
+        restartRequests();
+        if (requests.isEmpty()) {
+            CloseHelper.close(finder);
+        }
+    }
+
+    private void restartRequests() {
+        isEstablished = false;
+        immediateCount = 0;
+        inFlight.clear();
+        due.clear();
+        delayed.clear();
+        for (final LinkRequest request : requests) {
+            request.isQueued = false;
+            request.onConnectionLost();
+            schedule(request);
+        }
+    }
+
+    private void failAll(final Verdict verdict) {
+        for (final LinkRequest request : List.copyOf(requests)) {
+            request.fail(verdict);
+            remove(request);
+            request.onProgress();
+        }
+    }
+
+    boolean isMissed() {
+        return !isEstablished && !requests.isEmpty();
+    }
+
+    /** Returns why there may be no response, to append to the details of a timeout. */
+    String outage() {
+        return finder != null && !isEstablished
+                ? " " + lossReason + finder.report()
+                : (gateway.endpoint() == null ? " " : " endpoint=" + gateway.endpoint() + " ") + lossReason;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(finder, connection);
+        connection = null;
+        requests.forEach(request -> request.link = null);
+        requests.clear();
+    }
+
+    /** Routes each response to its request. */
+    private final class Responses implements FetchAdapter.Listener {
+        @Override
+        public void onFetched(final FetchedMessage message) {
+            if (!(take(message.correlationId()) instanceof CursorRequest request)) {
+                onUnreadable("unexpected=Fetched");
+            } else if (request.link == FetchLink.this) {
+                final Verdict verdict = message.verdict();
+                afterResponse(request, request.cursor().onResponse(message), verdict);
+                // A reader that catches up overlaps the next fetch with its work. One at the tail delivers first.
+                if (request.cursor().isBehind()) {
+                    send();
+                }
+            }
+        }
+
+        @Override
+        public void onResources(
+                final long id, final Verdict verdict, final List<ResourceInfo> page, final boolean hasMore) {
+            if (!(take(id) instanceof PageRequest request)) {
+                onUnreadable("unexpected=Resources");
+            } else if (request.link == FetchLink.this) {
+                afterResponse(request, request.onPage(verdict, page, hasMore), verdict);
+            }
+        }
+
+        private LinkRequest take(final long id) {
+            final LinkRequest request = inFlight.remove(id);
+            if (request != null) {
+                immediateCount -= request.isLongPoll ? 0 : 1;
+                isEstablished = true;
+                isTimeoutStale = true;
+                timeout.onAnswered();
+                responses++;
+            }
+            return request;
+        }
+
+        private void afterResponse(final LinkRequest request, final boolean isServed, final Verdict verdict) {
+            if (isServed) {
+                backoff.onSuccess();
+                lossReason = "reply=none";
+                if (request.isEnded()) {
+                    remove(request);
+                }
+                schedule(request);
+                request.onProgress();
+            } else if (verdict == Verdict.RECOVERING && finder != null) {
+                connection.lose("verdict=" + verdict);
+            } else {
+                lossReason = "verdict=" + verdict;
+                delayed.add(request);
+                request.isQueued = true;
+            }
+        }
+
+        @Override
+        public void onRefused(final Verdict verdict) {
+            if (!isEstablished && connection.logsIn(verdict)) {
+                restartRequests();
+                return;
+            }
+            connection.lose("verdict=" + verdict);
+            if (LeaderSearch.isFinal(verdict)) {
+                // A gateway of an earlier release cannot decode the requests.
+                failAll(verdict == Verdict.MALFORMED ? Verdict.UNSUPPORTED : verdict);
+            }
+        }
+
+        @Override
+        public void onUnreadable(final String details) {
+            connection.lose("unreadable=response " + details);
+        }
+    }
+}

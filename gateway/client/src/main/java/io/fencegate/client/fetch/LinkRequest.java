@@ -1,0 +1,63 @@
+package io.fencegate.client.fetch;
+
+import io.fencegate.core.grant.Verdict;
+
+/**
+ * A read or a listing that runs on a {@link FetchLink}, as a series of requests of which one at a time is in flight.
+ * It outlives connections, and may be moved to another link.
+ *
+ * <p>Used on the client's thread.
+ */
+public abstract class LinkRequest {
+    /** Null while it is on no link. This and the next two fields belong to the link. */
+    FetchLink link;
+
+    boolean isQueued;
+    boolean isLongPoll;
+
+    private Runnable observer = () -> {};
+    private long responses;
+
+    LinkRequest() {}
+
+    /** Sets library code that runs inside the link's poll, after each response or failure. */
+    public final void observe(final Runnable onChange) {
+        observer = onChange;
+    }
+
+    /** Returns the number of responses that were not transient refusals, which shows progress. */
+    public final long responses() {
+        return responses;
+    }
+
+    /** Leaves the link. The response to a request in flight is ignored. */
+    public final void detach() {
+        if (link != null) {
+            link.remove(this);
+        }
+    }
+
+    /** Returns the details for a timeout. */
+    final String outage() {
+        return link == null ? "" : link.outage();
+    }
+
+    final void onProgress() {
+        responses++;
+        observer.run();
+    }
+
+    abstract boolean wantsRequest();
+
+    /** Encodes the next request, and returns whether the gateway may hold it until it has something to send. */
+    abstract boolean encode(FetchConnection connection, long correlationId);
+
+    abstract void onSent();
+
+    abstract void onConnectionLost();
+
+    /** The gateway refuses the connection for good. */
+    abstract void fail(Verdict verdict);
+
+    abstract boolean isEnded();
+}

@@ -1,0 +1,404 @@
+package io.fencegate.client.takeover;
+
+import io.fencegate.client.error.FencegateException;
+import io.fencegate.client.error.HistoryChangedException;
+import io.fencegate.client.error.HistoryTrimmedException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.StateFailedException;
+import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.log.LogRecord;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.log.Offsets;
+import io.fencegate.client.session.reader.FetchCursor;
+import io.fencegate.client.session.reader.LogPosition;
+import io.fencegate.client.session.reader.RecordQueue;
+import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.codecs.RecordFlags;
+import io.fencegate.core.grant.Verdict;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
+
+/**
+ * Keeps a {@link LogState} equal to the result of a resource's records before one position. As a standby it follows
+ * the resource. As the holder it applies its own records once they are acknowledged. A write with an unknown outcome
+ * ends the tenure, and following then shows the outcome.
+ *
+ * <p>Not thread-safe, except for {@link #cancel}. Both APIs run it.
+ */
+public final class LogReplica {
+    /** The position while records are applied, so that an error in the middle leaves no state that passes for whole. */
+    private static final LogPosition INCOMPLETE = LogPosition.at(Offsets.FIRST);
+
+    private final String resource;
+    private final LogState state;
+    private final LogSource source;
+
+    /** Has the offset {@link Offsets#FIRST} while the state is incomplete, so that a snapshot must replace it. */
+    private LogPosition position = LogPosition.at(0);
+
+    private RecordFeed following;
+    private LogWriter writer;
+    private RuntimeException failure;
+    private boolean isInState;
+    private volatile boolean isCancelled;
+
+    public LogReplica(final String resource, final LogState state, final LogSource source) {
+        this.resource = resource;
+        this.state = state;
+        this.source = source;
+    }
+
+    /** Follows from the current position, unless there is a writer or the replica has stopped. */
+    public void follow() {
+        if (following == null && writer == null && failure == null && !isCancelled) {
+            following = start(position, true);
+        }
+    }
+
+    private RecordFeed start(final LogPosition from, final boolean isFollowing) {
+        return source.start(new CursorRequest(resource, from, isFollowing, FetchCursor.Snapshots.LOAD), isFollowing);
+    }
+
+    private void stopFollowing() {
+        CloseHelper.close(following);
+        following = null;
+    }
+
+    /** Applies what a standby has received, and returns the work count. It blocks only while it loads a snapshot. */
+    public int poll() {
+        checkUsable();
+        RecordQueue records = null;
+        try {
+            records = following == null ? null : following.poll();
+            if (records != null) {
+                applyAll(records, following);
+            }
+            return records == null ? 0 : 1;
+        } catch (final NotReachableException duringLoad) {
+            return 1;
+        } catch (final FencegateException fatal) {
+            throw stop(fatal);
+        } finally {
+            if (records != null && position.offset() < 0) {
+                stopFollowing();
+                follow();
+            }
+        }
+    }
+
+    /** Applies every record that was acknowledged before the call, and returns the resource's first offset. */
+    public long catchUp() {
+        checkUsable();
+        final LogPosition before = position;
+        try (RecordFeed feed = start(position, false)) {
+            for (RecordQueue records = take(feed); records != null; records = take(feed)) {
+                applyAll(records, feed);
+            }
+            return feed.offsetFirst();
+        } catch (final NotReachableException unreachable) {
+            throw unreachable;
+        } catch (final FencegateException fatal) {
+            throw stop(fatal);
+        } finally {
+            if (position != before) {
+                stopFollowing();
+                follow();
+            }
+        }
+    }
+
+    private RecordQueue take(final RecordFeed feed) {
+        checkNotStopped();
+        return feed.take();
+    }
+
+    private void applyAll(final RecordQueue first, final RecordFeed feed) {
+        RecordQueue records = first;
+        position = INCOMPLETE;
+        while (records.next()) {
+            if (records.has(RecordQueue.LOAD)) {
+                records = load(records, feed);
+            } else if (!records.has(RecordFlags.CHUNK)) {
+                apply(LogRecords.copyOf(records, 0));
+            }
+        }
+        position = records.positionAfter();
+    }
+
+    private void apply(final LogRecord record) {
+        isInState = true;
+        try {
+            state.apply(record);
+        } catch (final Throwable thrown) {
+            throw stop(new StateFailedException(resource, record.offset(), thrown));
+        } finally {
+            isInState = false;
+        }
+    }
+
+    /** Returns the queue at the last chunk of the snapshot that was loaded, which is a newer one after another trim. */
+    private RecordQueue load(final RecordQueue first, final RecordFeed feed) {
+        final LogPosition known = first.positionAfter();
+        position = new LogPosition(Offsets.FIRST, known.incarnation(), 0, 0, known.gateway());
+        RecordQueue records = first;
+        SnapshotInput input;
+        do {
+            final long offset = records.offset();
+            input = new SnapshotInput(records, () -> take(feed));
+            isInState = true;
+            try {
+                state.load(new DataInputStream(input));
+            } catch (final Throwable thrown) {
+                if (!input.isBroken()) {
+                    throw stop(new StateFailedException(resource, offset, thrown));
+                }
+            } finally {
+                isInState = false;
+            }
+            records = input.finish();
+        } while (input.isBroken());
+        return records;
+    }
+
+    /**
+     * Becomes the holder with a writer that has raised the fence and has written nothing. After an exception it is not
+     * the holder.
+     */
+    public void takeOver(final LogWriter next) {
+        checkUsable();
+        stopFollowing();
+        writer = next;
+        boolean hasTakenOver = false;
+        try {
+            // The mark comes first, so that retention cannot remove what the catch-up has read.
+            next.trim(0);
+            final ResourceTail tail = next.tail();
+            final long offsetFirst = catchUp();
+            checkEndsAt(tail, next);
+            position = new LogPosition(
+                    tail.offsetNext(), position.incarnation(), tail.lastGeneration(), tail.lastPosition(), tail.gateway());
+            if (offsetFirst > 0 && !isRecoverable()) {
+                snapshot(next);
+            }
+            hasTakenOver = true;
+        } finally {
+            if (!hasTakenOver) {
+                stepDown(next);
+            }
+        }
+    }
+
+    private void checkEndsAt(final ResourceTail tail, final LogWriter next) {
+        if (position.offset() != tail.offsetNext()
+                || position.generationLast() != tail.lastGeneration()
+                || position.positionLast() != tail.lastPosition()) {
+            // If a successor has written meanwhile, this reports the lost lock.
+            next.trim(0);
+            throw new HistoryChangedException(resource, tail.offsetNext());
+        }
+    }
+
+    /** Before the mark, retention may have removed records that only this standby has applied. */
+    private boolean isRecoverable() {
+        try (RecordFeed probe = start(LogPosition.at(Offsets.FIRST), false)) {
+            probe.take();
+            return true;
+        } catch (final HistoryTrimmedException noSnapshot) {
+            return false;
+        }
+    }
+
+    /** Ends a writer's tenure, if it is the current one, and follows again. */
+    public void stepDown(final LogWriter ended) {
+        if (writer == ended) {
+            writer = null;
+            follow();
+        }
+    }
+
+    /** Appends an atomic batch, applies it, and returns the offset of its first record. */
+    public long append(final LogWriter holder, final List<byte[]> payloads) {
+        checkHeld(holder);
+        final long offset = position.offset();
+        final LogWriter.Written last;
+        try {
+            last = holder.append(offset, payloads);
+        } catch (final IllegalArgumentException | NullPointerException invalid) {
+            throw invalid;
+        } catch (final RuntimeException | Error thrown) {
+            if (!isHarmless(thrown)) {
+                stepDown(holder);
+            }
+            throw thrown;
+        }
+        final int count = payloads.size();
+        // A resource's incarnation is the position of its first record.
+        final long incarnation = offset == 0 ? Math.max(0, last.position() - count + 1) : position.incarnation();
+        applyOwn(holder, payloads, after(last, incarnation));
+        return offset;
+    }
+
+    private void applyOwn(final LogWriter holder, final List<byte[]> payloads, final LogPosition end) {
+        long offset = position.offset();
+        position = INCOMPLETE;
+        try {
+            for (final byte[] payload : payloads) {
+                apply(new LogRecord(offset, holder.token(), 0, offset + 1 == end.offset(), payload.clone()));
+                offset++;
+            }
+            position = end;
+        } finally {
+            if (position != end) {
+                stepDown(holder);
+            }
+        }
+    }
+
+    /** Whether a write has failed without any effect, and the next one may succeed. */
+    private static boolean isHarmless(final Throwable thrown) {
+        return thrown instanceof RefusedException refused
+                && (refused.verdict() == Verdict.TOO_LARGE || refused.verdict() == Verdict.STORAGE_FULL);
+    }
+
+    private LogPosition after(final LogWriter.Written last, final long incarnation) {
+        return new LogPosition(last.offset() + 1, incarnation, last.generation(), last.position(), position.gateway());
+    }
+
+    /** Stores the state, and trims the records before it. Returns the resource's new first offset. */
+    public long snapshot(final LogWriter holder) {
+        checkHeld(holder);
+        final long offset = position.offset();
+        if (offset == 0) {
+            // The state is the empty one, and no reader loads a snapshot there.
+            return 0;
+        }
+        final Throwable unsaved;
+        try {
+            unsaved = writeChunks(holder);
+            if (unsaved == null) {
+                holder.trim(offset);
+            }
+        } catch (final RuntimeException | Error thrown) {
+            recoverFrom(thrown, holder);
+            throw thrown;
+        }
+        if (unsaved instanceof IOException io) {
+            throw new UncheckedIOException("The state failed to save a snapshot: resource=" + resource, io);
+        } else if (unsaved != null) {
+            LangUtil.rethrowUnchecked(unsaved);
+        }
+        return offset;
+    }
+
+    /** Returns what the state has thrown, or null if the snapshot is complete. */
+    private Throwable writeChunks(final LogWriter holder) {
+        final SnapshotOutput output = new SnapshotOutput(holder, position.offset());
+        Throwable unsaved = null;
+        isInState = true;
+        try {
+            state.save(new DataOutputStream(output));
+        } catch (final Throwable thrown) {
+            unsaved = thrown;
+        } finally {
+            isInState = false;
+        }
+        final LogWriter.Written last = output.finish(unsaved == null);
+        if (last != null) {
+            position = after(last, position.incarnation());
+        }
+        return unsaved;
+    }
+
+    /** After a refusal the tenure goes on, once the position has passed the chunks that were accepted. */
+    private void recoverFrom(final Throwable thrown, final LogWriter holder) {
+        boolean isRecovered = false;
+        try {
+            if (isHarmless(thrown)) {
+                catchUp();
+                isRecovered = true;
+            }
+        } catch (final RuntimeException another) {
+            if (another != thrown) {
+                thrown.addSuppressed(another);
+            }
+        } finally {
+            if (!isRecovered) {
+                stepDown(holder);
+            }
+        }
+    }
+
+    /** Returns the offset after the last applied record, or {@link Offsets#FIRST} while the state is incomplete. */
+    public long nextOffset() {
+        return position.offset();
+    }
+
+    /** Throws unless the state is whole, and may be read. */
+    public void checkReadable() {
+        checkUsable();
+        if (position.offset() < 0) {
+            throw NotReachableException.ofGateway("unreachable=gateway during=snapshot resource=" + resource, null);
+        }
+    }
+
+    public boolean isHeldBy(final LogWriter holder) {
+        return writer == holder && holder != null;
+    }
+
+    private void checkHeld(final LogWriter holder) {
+        checkUsable();
+        if (!isHeldBy(holder)) {
+            throw new IllegalStateException("The log is not held: resource=" + resource + ". Take it over first.");
+        }
+    }
+
+    private void checkUsable() {
+        if (isInState) {
+            throw new IllegalStateException("A state's methods must not use its log: resource=" + resource);
+        }
+        checkNotStopped();
+    }
+
+    private void checkNotStopped() {
+        if (failure != null) {
+            throw failure;
+        }
+        if (isCancelled) {
+            throw new IllegalStateException("The log is closed: resource=" + resource);
+        }
+    }
+
+    /** Stops for good, and returns the first failure. */
+    public RuntimeException stop(final RuntimeException cause) {
+        failure = failure == null ? cause : failure;
+        writer = null;
+        stopFollowing();
+        return failure;
+    }
+
+    /** Returns why the replica has stopped, or null. */
+    public RuntimeException failure() {
+        return failure;
+    }
+
+    /** Makes a long call on another thread end soon, ahead of {@link #close}. */
+    public void cancel() {
+        isCancelled = true;
+    }
+
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    public void close() {
+        cancel();
+        writer = null;
+        stopFollowing();
+    }
+}

@@ -1,0 +1,22 @@
+package io.fencegate.client.takeover;
+
+import io.fencegate.client.session.reader.RecordQueue;
+
+/** The consumer's end of a running cursor. Its failure is thrown after the records before it. */
+public interface RecordFeed extends AutoCloseable {
+    /** Returns the whole batches that have arrived, or null if there are none. */
+    RecordQueue poll();
+
+    /**
+     * Waits for records. Returns null if a read that does not follow is complete.
+     *
+     * @throws io.fencegate.client.error.NotReachableException after the call timeout, or on an interrupt
+     */
+    RecordQueue take();
+
+    /** Returns the resource's first offset as of the last response. */
+    long offsetFirst();
+
+    @Override
+    void close();
+}
