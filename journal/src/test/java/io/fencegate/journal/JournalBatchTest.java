@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,25 @@ class JournalBatchTest {
             rig.inBatch(journal, 0, TOKEN, 4, payload(10));
             assertEquals(List.of("3 0/4", "4 1/4", "5 2/4", "6 3/4"), read(reader));
             assertEquals(6, journal.sync());
+        }
+    }
+
+    @Test
+    void aFollowerOfARunningWriterOnlyEverStopsBetweenBatches() {
+        try (Journal journal = start();
+                JournalReader reader = JournalReader.open(path())) {
+            final CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                for (int i = 0; i < 300; i++) {
+                    rig.batch(journal, 0, TOKEN, 1 + 100 * i, 100, payload(100));
+                }
+            });
+            while (reader.position() < 30_002 && !writer.isCompletedExceptionally()) {
+                read(reader);
+                assertEquals(2, reader.position() % 100);
+                assertNull(reader.cut());
+            }
+            writer.join();
+            assertTrue(journal.segment() > 3);
         }
     }
 

@@ -78,12 +78,12 @@ class RecordEncoderTest {
     @Test
     void eachVersionAcceptsOnlyItsOwnLength() {
         final int whole = encoder.encodeFenceRaised(fence("orders", "a:1", "bob"));
-        for (int version = 1; version <= 4; version++) {
+        for (int version = 1; version <= 5; version++) {
             buffer.putShort(VERSION_FIELD, (short) version);
             for (int length = 0; length <= whole + 4; length++) {
                 buffer.putInt(LENGTH_FIELD, length);
                 final boolean isValid =
-                        version == 1 && length == 80 || (version == 2 || version == 3) && length == whole;
+                        version == 1 && length == 80 || version >= 2 && version <= 4 && length == whole;
                 assertEquals(isValid ? length : 0, decode(length), "version=" + version + " length=" + length);
                 assertEquals(isValid && version > 1 ? "a:1" : "", record.label());
             }

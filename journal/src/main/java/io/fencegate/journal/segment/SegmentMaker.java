@@ -138,8 +138,7 @@ public final class SegmentMaker {
 
     /**
      * Returns an upper bound on the bytes, besides a segment, that the next start needs before it can free any. That is
-     * a fence log file, and a checkpoint that also holds the logged fences, each in less than twice the space of its
-     * entry.
+     * a fence log file, and a checkpoint that also holds the logged fences, each in about twice the space of its entry.
      */
     long startupReserveLength() throws IOException {
         try {
