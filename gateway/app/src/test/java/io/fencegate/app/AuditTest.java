@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fencegate.journal.Journal;
+import io.fencegate.journal.JournalAppender;
 import io.fencegate.journal.JournalConfig;
 import io.fencegate.journal.RaisedFence;
 import io.fencegate.journal.Refusal;
 import io.fencegate.journal.recovery.FenceState;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -146,14 +148,14 @@ class AuditTest implements RecoveryHandler {
                 lineEnds("\"tokenText\":\"\\d+\"", "--json", "--from", "7"));
         assertEquals(
                 List.of(
-                        "fenceTokenText,label,principal,payloadCrc,fenceLabel,fencePrincipal",
-                        ",\"'=a,1\",'@alice,,,",
-                        ",\"'=a,1\",'@alice,,,",
-                        "'8,007,bob,,\"'=a,1\",'@alice"),
+                        "fenceTokenText,label,principal,payloadCrc,fenceLabel,fencePrincipal,offset,batchIndex,batchCount,chunk",
+                        ",\"'=a,1\",'@alice,,,,,,,",
+                        ",\"'=a,1\",'@alice,,,,,,,",
+                        "'8,007,bob,,\"'=a,1\",'@alice,,,,"),
                 lineEnds(",(tokenText|'\\d+),", "--format", "csv", "--from", "7", "--to", "9"));
         assertEquals(
                 List.of(
-                        "label|principal|payloadCrc|fenceLabel|fencePrincipal",
+                        "label|principal|payloadCrc|fenceLabel|fencePrincipal|offset|batchIndex|batchCount|chunk",
                         "=a,1|@alice",
                         "=a,1|@alice",
                         "007|bob|=a,1|@alice"),
@@ -169,6 +171,37 @@ class AuditTest implements RecoveryHandler {
     }
 
     @Test
+    void showsOffsetsBatchesSnapshotsAndTrims() throws IOException {
+        try (Journal journal = open()) {
+            final JournalAppender appender = journal.appender();
+            appender.beginBatch(2, 0, 0);
+            appender.appendInBatch(0, TOKEN, 3, 0, bytes, 0, 0);
+            appender.appendInBatch(0, TOKEN, 4, 0, bytes, 0, 0);
+            appender.beginBatch(1, 0, RecordView.FLAG_CHUNK | RecordView.FLAG_FIRST_CHUNK | RecordView.FLAG_LAST_CHUNK);
+            appender.appendInBatch(0, TOKEN, 5, 0, bytes, 0, 0);
+            appender.appendTrimmed(0, TOKEN, 4);
+        }
+        assertEquals(
+                List.of(
+                        ",\"offset\":2,\"batchIndex\":0,\"batchCount\":2}",
+                        ",\"offset\":3,\"batchIndex\":1,\"batchCount\":2}",
+                        ",\"offset\":4,\"chunk\":\"only\"}",
+                        ",\"offset\":4}"),
+                lineEnds("\"tokenText\":\"7\"", "--json").subList(6, 10));
+        assertEquals(
+                List.of(",\"batchIndex\":1,\"batchCount\":2}"),
+                lineEnds("\"tokenText\":\"7\"", "--json", "--from", "8", "--to", "8"));
+        assertTrue(audit(0, "--from", "10").out().contains(" resourceTrimmed "));
+        audit(0, "--verify");
+
+        final Path drawing = directory.resolve("timeline.svg");
+        assertEquals(0, InProcess.run("timeline", directory.toString(), "--out", drawing.toString()).exitCode());
+        final String svg = Files.readString(drawing);
+        assertTrue(svg.contains("position=8 offset=3 batchIndex=1 batchCount=2"), svg);
+        assertTrue(svg.contains("snapshot chunk sequence=5") && svg.contains("trim offsetBefore=4"), svg);
+    }
+
+    @Test
     void retainRefusesMonths() {
         final InProcess retain = InProcess.run("journal", "retain", directory.toString(), "--older-than", "1M");
         assertEquals(2, retain.exitCode());
@@ -179,9 +212,9 @@ class AuditTest implements RecoveryHandler {
     void printsWhatIsAskedFor() {
         assertEquals(
                 List.of(
-                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText,label,principal,payloadCrc,fenceLabel,fencePrincipal",
-                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,,,,,,",
-                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7,,,,,"),
+                        "position,generation,time,kind,resource,token,sequence,verdict,clientId,fenceToken,length,omitted,tokenText,fenceTokenText,label,principal,payloadCrc,fenceLabel,fencePrincipal,offset,batchIndex,batchCount,chunk",
+                        "3,1,2027-01-15T08:00:00.000120Z,writeAccepted,\"one, \"\"two\"\"\",7,1,ACCEPTED,,,5,,'7,,,,,,,,,,",
+                        "4,1,2027-01-15T08:00:00.000120Z,requestRefused,\"one, \"\"two\"\"\",6,3,STALE_TOKEN,00000000000000ab,7,,2,'6,'7,,,,,,,,,"),
                 audit(0, "--format", "csv", "--from", "3", "--to", "4")
                         .out()
                         .lines()

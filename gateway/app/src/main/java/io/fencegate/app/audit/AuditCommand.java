@@ -69,8 +69,9 @@ public final class AuditCommand implements Callable<Integer> {
 
     @Option(
             names = "--verify",
-            description = "Verify checksums and positions, that each resource's tokens never decrease (S3), and"
-                    + " that sequences have no gaps or repeats (S4). Reports the first violation.")
+            description = "Verify checksums and positions, that each resource's tokens never decrease (S3),"
+                    + " that sequences have no gaps or repeats (S4), that offsets and kept records are intact"
+                    + " (S7, S8), and that atomic batches are whole (S9). Reports the first violation.")
     private boolean verify;
 
     @Option(names = "--resource", paramLabel = "NAME", description = "Print only records of this resource.")
@@ -210,7 +211,7 @@ public final class AuditCommand implements Callable<Integer> {
             }
             final RecordHandler handler = record -> {
                 if (times.contains(record.timestampNs()) && !(incidents && record.kind() == Kind.FENCE_RAISED)) {
-                    rows.add(record, reader.resource(record));
+                    rows.add(record, reader.resource(record), reader.offset(record));
                 } else {
                     rows.skip(record);
                 }

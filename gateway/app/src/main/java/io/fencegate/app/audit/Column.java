@@ -35,7 +35,14 @@ enum Column {
     PRINCIPAL("principal", -9, false),
     PAYLOAD_CRC("payloadCrc", -10, false),
     FENCE_LABEL("fenceLabel", -24, false),
-    FENCE_PRINCIPAL("fencePrincipal", -14, false);
+    FENCE_PRINCIPAL("fencePrincipal", -14, false),
+    /** A write's offset, the lowest offset that a trim leaves, or the next offset that a leader assigned. */
+    OFFSET("offset", 8, true),
+    /** The write's number in an atomic batch of several, from 0. */
+    BATCH_INDEX("batchIndex", 10, true),
+    BATCH_COUNT("batchCount", 10, true),
+    /** Which chunk of a snapshot the write is: {@code first}, {@code middle}, {@code last} or {@code only}. */
+    CHUNK("chunk", -6, false);
 
     private final String header;
     private final int width;

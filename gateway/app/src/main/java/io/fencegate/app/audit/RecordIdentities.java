@@ -6,7 +6,7 @@ import java.util.Map;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Finds the label and principal of each record. A write stores neither, so it gets those of its fence, if that record
+ * Finds the label and principal of each record. A write or a trim stores neither, so it gets those of its fence, if that record
  * came before it.
  *
  * <p>A journal may have millions of resources. Each takes one slot in a page, and equal identities share an object.
@@ -31,7 +31,7 @@ final class RecordIdentities {
     Identity next(final RecordView record) {
         return switch (record.kind()) {
             case FENCE_RAISED -> remember(record);
-            case WRITE_ACCEPTED -> ofFence(record.handle(), record.token());
+            case WRITE_ACCEPTED, RESOURCE_TRIMMED -> ofFence(record.handle(), record.token());
             default -> storedIn(record);
         };
     }

@@ -34,8 +34,13 @@ final class RowPrinter {
         rows.append(format.header());
     }
 
-    /** Adds the row of a verified record. {@code resource} is empty if the record has none. */
-    void add(final RecordView record, final String resource) {
+    /**
+     * Adds the row of a verified record.
+     *
+     * @param resource empty if the record has none
+     * @param offset of an accepted write, or -1 if it is unknown
+     */
+    void add(final RecordView record, final String resource, final long offset) {
         final RecordView.Kind kind = record.kind();
         final boolean hasClient = kind == RecordView.Kind.FENCE_RAISED || kind == RecordView.Kind.REQUEST_REFUSED;
         final boolean hasToken = record.token() != 0;
@@ -64,6 +69,11 @@ final class RowPrinter {
         final Identity holder = holderOfFence(record);
         cell(Column.FENCE_LABEL, holder.label());
         cell(Column.FENCE_PRINCIPAL, holder.principal());
+        final boolean isInBatch = record.batchCount() > 1;
+        cell(Column.OFFSET, offset(record, offset));
+        cell(Column.BATCH_INDEX, isInBatch ? Integer.toString(record.batchIndex()) : "");
+        cell(Column.BATCH_COUNT, isInBatch ? Integer.toString(record.batchCount()) : "");
+        cell(Column.CHUNK, chunk(record.flags()));
         format.end(rows);
         isEmpty = false;
         if (rows.length() >= ROWS_LENGTH) {
@@ -98,6 +108,26 @@ final class RowPrinter {
         final int length =
                 record.kind() == RecordView.Kind.WRITE_ACCEPTED ? record.bytes().capacity() : record.refusedLength();
         return length < 0 ? "" : Integer.toString(length);
+    }
+
+    private static String offset(final RecordView record, final long offsetOfWrite) {
+        final long offset = switch (record.kind()) {
+            case RESOURCE_TRIMMED -> record.offsetTrimmed();
+            case OFFSETS_ASSIGNED -> record.isNumbering() ? -1 : record.offsetNext();
+            default -> offsetOfWrite;
+        };
+        return offset < 0 ? "" : Long.toString(offset);
+    }
+
+    private static String chunk(final int flags) {
+        final boolean isLast = (flags & RecordView.FLAG_LAST_CHUNK) != 0;
+        if ((flags & RecordView.FLAG_FIRST_CHUNK) != 0) {
+            return isLast ? "only" : "first";
+        }
+        if (isLast) {
+            return "last";
+        }
+        return (flags & RecordView.FLAG_CHUNK) != 0 ? "middle" : "";
     }
 
     private void cell(final Column column, final String text) {

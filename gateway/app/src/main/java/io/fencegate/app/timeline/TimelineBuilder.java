@@ -56,10 +56,10 @@ final class TimelineBuilder implements RecordHandler {
         switch (record.kind()) {
             case FENCE_RAISED -> onFence(record);
             case FENCE_RECLAIMED -> endTenure(pageOf(record), slotOf(record), record.timestampNs());
-            case WRITE_ACCEPTED -> onWrite(record);
+            case WRITE_ACCEPTED, RESOURCE_TRIMMED -> onWrite(record);
             case REQUEST_REFUSED -> onRefusal(record);
             default -> {
-                // A gateway's start changes no fence.
+                // A gateway's start and assigned offsets change no fence.
             }
         }
     }
@@ -91,10 +91,19 @@ final class TimelineBuilder implements RecordHandler {
                 write.timestampNs(),
                 write.timestampNs(),
                 write.token(),
-                timeline.writes.isMerged()
-                        ? NO_DETAIL
-                        : () -> (write.isDeletion() ? "deletion " : "") + "sequence=" + write.sequence() + " length="
-                                + write.bytes().capacity() + " position=" + write.position());
+                timeline.writes.isMerged() ? NO_DETAIL : () -> describeWrite(write));
+    }
+
+    private String describeWrite(final RecordView write) {
+        if (write.kind() == RecordView.Kind.RESOURCE_TRIMMED) {
+            return "trim offsetBefore=" + write.offsetTrimmed() + " position=" + write.position();
+        }
+        final long offset = reader.offset(write);
+        return (write.isDeletion() ? "deletion " : "")
+                + ((write.flags() & RecordView.FLAG_CHUNK) == 0 ? "" : "snapshot chunk ")
+                + "sequence=" + write.sequence() + " length=" + write.bytes().capacity() + " position=" + write.position()
+                + (offset < 0 ? "" : " offset=" + offset)
+                + (write.batchCount() > 1 ? " batchIndex=" + write.batchIndex() + " batchCount=" + write.batchCount() : "");
     }
 
     private void onRefusal(final RecordView refusal) {
