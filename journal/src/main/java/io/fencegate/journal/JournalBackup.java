@@ -7,6 +7,7 @@ import io.fencegate.journal.backup.LiveCopy;
 import io.fencegate.journal.backup.Manifest;
 import io.fencegate.journal.backup.UnusableDirectoryException;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import java.io.IOException;
@@ -32,8 +33,8 @@ import org.agrona.collections.MutableBoolean;
 public final class JournalBackup {
     private static final int ATTEMPTS_MAX = 5;
     private static final int MIB_SHIFT = 20;
-    private static final Pattern CONTENT =
-            Pattern.compile("(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4");
+    private static final Pattern CONTENT = Pattern.compile(
+            "(checkpoint|trimmed)-\\d+|fence-\\d+\\.log|gen-\\d+/seg-\\d+/.*\\.cq4|" + KeptDirectory.PATHS);
 
     private final Path source;
     private final Backups backups;
@@ -47,7 +48,7 @@ public final class JournalBackup {
      *
      * @param directory the backup's directory
      * @param position of its last record
-     * @param bytesCopied the bytes copied, without the segments shared with the previous backup
+     * @param bytesCopied the bytes copied, without the files shared with the previous backup
      */
     public record Result(Path directory, long position, long bytesCopied) {}
 

@@ -2,11 +2,13 @@ package io.fencegate.journal;
 
 import io.fencegate.journal.disk.FileSpace;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptDirectory;
 import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.RecoveryHandler;
+import io.fencegate.journal.retention.RetentionLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -33,7 +35,7 @@ import org.agrona.IoUtil;
 public final class JournalImport {
     private static final String ID_FILE = "import.id";
     private static final Pattern CONTENT =
-            Pattern.compile("writer\\.origin|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log");
+            Pattern.compile("writer\\.origin|(checkpoint|trimmed|gen)-\\d+|fence-\\d+\\.log|" + KeptDirectory.NAME);
 
     private final Path source;
     private final Path target;
@@ -165,7 +167,7 @@ public final class JournalImport {
         new JournalDirectory(staging).make();
         writeId(source, id);
         onStep.accept(Step.STARTED);
-        copyContent();
+        copyWithoutRetention();
         onStep.accept(Step.COPIED);
         final JournalReport report;
         try {
@@ -184,6 +186,16 @@ public final class JournalImport {
         JournalRole.IMPORTED.store(staging);
         onStep.accept(Step.STAGED);
         return report;
+    }
+
+    /** The writer lock does not exclude {@code journal retain}, which replaces files. */
+    private void copyWithoutRetention() throws IOException {
+        final RetentionLock lock = RetentionLock.acquire(new KeptDirectory(new JournalDirectory(source)));
+        try {
+            copyContent();
+        } finally {
+            lock.close();
+        }
     }
 
     private void copyContent() throws IOException {

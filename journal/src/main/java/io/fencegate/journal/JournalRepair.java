@@ -4,6 +4,7 @@ import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLog;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.TrimmedHistory;
+import io.fencegate.journal.kept.KeptRecords;
 import io.fencegate.journal.queue.QueueRecordSource;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.queue.SegmentTail;
@@ -14,6 +15,7 @@ import io.fencegate.journal.recovery.FenceState;
 import io.fencegate.journal.recovery.JournalCorruptException;
 import io.fencegate.journal.recovery.JournalForeignException;
 import io.fencegate.journal.recovery.JournalRecovery;
+import io.fencegate.journal.recovery.RecordView;
 import io.fencegate.journal.recovery.RecoveryPlan;
 import io.fencegate.journal.recovery.TailCut;
 import java.io.IOException;
@@ -157,25 +159,40 @@ public final class JournalRepair {
                 FenceLedger logged = newTable()) {
             final Checkpoint checkpoint = new TailCut(position, fenceLog, history, directory.generationLast())
                     .read(records, fenceLog.journalId(), kept, logged);
-            countEmptied(kept, logged, accumulator);
+            countEmptied(fenceLog.journalId(), kept, logged, accumulator);
             return checkpoint;
         }
     }
 
-    /** Finds the resources that truncation leaves without a record: retention keeps only each resource's last one. */
+    /** Finds the resources that truncation leaves without a record: retention may have kept only the last one. */
     private void countEmptied(
-            final FenceLedger kept, final FenceLedger logged, final JournalLoss.Accumulator accumulator) {
+            final long journalId,
+            final FenceLedger kept,
+            final FenceLedger logged,
+            final JournalLoss.Accumulator accumulator) {
         final FenceState last = new FenceState();
         final FenceState before = new FenceState();
         final Map<Long, Boolean> segments = new HashMap<>();
-        for (int handle = 0; handle < logged.size(); handle++) {
-            logged.read(handle, last);
-            kept.read(handle, before);
-            if (before.hasRecord()
-                    && before.lastPosition() < last.lastPosition()
-                    && !segments.computeIfAbsent(JournalRetention.segmentOf(before), segment -> isStored(before))) {
-                accumulator.addEmptied(last);
+        try (KeptRecords copies = new KeptRecords(directory, journalId)) {
+            for (int handle = 0; handle < logged.size(); handle++) {
+                logged.read(handle, last);
+                kept.read(handle, before);
+                if (before.hasRecord()
+                        && before.lastPosition() < last.lastPosition()
+                        && !segments.computeIfAbsent(JournalRetention.segmentOf(before), segment -> isStored(before))
+                        && !isCopied(before, copies)) {
+                    accumulator.addEmptied(last);
+                }
             }
+        }
+    }
+
+    private static boolean isCopied(final FenceState resource, final KeptRecords copies) {
+        try {
+            copies.refresh();
+            return copies.readLast(resource.lastPosition(), new RecordView()) >= 0;
+        } catch (final JournalCorruptException damaged) {
+            return false;
         }
     }
 

@@ -3,8 +3,10 @@ package io.fencegate.journal;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.TrimmedHistory;
+import io.fencegate.journal.kept.KeptChange;
+import io.fencegate.journal.kept.KeptDirectory;
+import io.fencegate.journal.kept.KeptList;
 import io.fencegate.journal.queue.QueueRecordSource;
-import io.fencegate.journal.queue.SegmentLength;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.queue.SegmentSearch;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -12,12 +14,13 @@ import io.fencegate.journal.recovery.CheckpointOrder;
 import io.fencegate.journal.recovery.CheckpointSteps;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
-import io.fencegate.journal.recovery.HistoryBegin;
 import io.fencegate.journal.recovery.JournalCorruptException;
+import io.fencegate.journal.retention.OldSegments;
+import io.fencegate.journal.retention.Removal;
+import io.fencegate.journal.retention.Renumbering;
+import io.fencegate.journal.retention.RetentionLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -25,16 +28,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Removes old history in whole segments. The gateway may be running. It always keeps the records from the last
- * checkpoint onwards and the last accepted record of every resource. The new start of history is synced before any file
- * is deleted.
+ * checkpoint onwards, the last accepted record of every resource, and the untrimmed records of every resource that is
+ * marked as kept. Such records are copied to kept files, which are synced before any segment is deleted. Each call also
+ * compacts those files.
  *
- * <p>Sizes count the used part of each segment, without preallocated space and holes. A call covers at least 1/256 of the
- * segments, even if its {@code stepBytes} is less.
+ * <p>Sizes count the used part of each segment, without preallocated space and holes, and not the kept files. A call
+ * covers at least 1/256 of the segments, even if its {@code stepBytes} is less.
  *
- * <p>Any thread may call it, one call at a time.
+ * <p>Any thread may call it, one call at a time. A call waits while another instance or process applies retention.
  */
 public final class JournalRetention {
     private static final CheckpointSteps IN_MEMORY = new CheckpointSteps() {
@@ -48,9 +53,18 @@ public final class JournalRetention {
     /** Each step lists all segments. Steps that cover at least this share of them keep the total cost linear. */
     private static final int STEP_DIVISOR = 256;
 
-    private final SegmentLength lengths = new SegmentLength();
+    private final Renumbering renumbering = new Renumbering();
     private final JournalDirectory directory;
-    private final boolean isDryRun;
+    private final OldSegments measured;
+    private final Mode mode;
+    private final Consumer<KeptChange.Step> onStep;
+
+    /** Whether a call changes files, and what it does while another retention runs. */
+    enum Mode {
+        WAITING,
+        YIELDING,
+        DRY_RUN
+    }
 
     /**
      * Creates a retention tool without opening any files.
@@ -58,12 +72,24 @@ public final class JournalRetention {
      * @param directory the journal directory
      */
     public JournalRetention(final Path directory) {
-        this(directory, false);
+        this(directory, Mode.WAITING, step -> {});
     }
 
-    private JournalRetention(final Path directory, final boolean isDryRun) {
+    JournalRetention(final Path directory, final Mode mode, final Consumer<KeptChange.Step> onStep) {
         this.directory = new JournalDirectory(directory);
-        this.isDryRun = isDryRun;
+        this.mode = mode;
+        this.onStep = onStep;
+        measured = new OldSegments(this.directory);
+    }
+
+    /**
+     * Creates a retention tool whose methods remove nothing, instead of waiting, while another one is at work.
+     *
+     * @param directory the journal directory
+     * @return the tool
+     */
+    public static JournalRetention withoutWaiting(final Path directory) {
+        return new JournalRetention(directory, Mode.YIELDING, step -> {});
     }
 
     /**
@@ -74,7 +100,7 @@ public final class JournalRetention {
      * @return the read-only tool
      */
     public static JournalRetention dryRun(final Path directory) {
-        return new JournalRetention(directory, true);
+        return new JournalRetention(directory, Mode.DRY_RUN, step -> {});
     }
 
     /**
@@ -114,7 +140,7 @@ public final class JournalRetention {
      * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
      *     format
      * @throws JournalInUseException if another process is recovering or truncating the journal
-     * @throws JournalCorruptException if the history to remove is damaged; nothing is changed
+     * @throws JournalCorruptException if the history to remove is damaged; the damaged part stays
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepFrom(final long position, final long stepBytes) {
@@ -124,14 +150,14 @@ public final class JournalRetention {
 
     /** Removes the segments before a position in one step, without a size limit. */
     Removed keepFrom(final long position) {
-        if (!isDryRun) {
+        if (mode != Mode.DRY_RUN) {
             BackupGuard.requireOutside(directory.root());
         }
         while (true) {
             WriterLock.checkNotStarting(directory);
             final List<Long> trimmed = directory.trimmed();
             try {
-                return isDryRun ? preview(position) : remove(position);
+                return mode == Mode.DRY_RUN ? preview(position) : remove(position);
             } catch (final JournalCorruptException | UncheckedIOException e) {
                 WriterLock.checkNotStarting(directory);
                 // Retry if another process moved the start of history and removed files that were being read.
@@ -152,7 +178,7 @@ public final class JournalRetention {
      * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
      *     format
      * @throws JournalInUseException if another process is recovering or truncating the journal
-     * @throws JournalCorruptException if the history to remove is damaged; nothing is changed
+     * @throws JournalCorruptException if the history to remove is damaged; the damaged part stays
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepLast(final long lengthBytes, final long stepBytes) {
@@ -177,7 +203,7 @@ public final class JournalRetention {
      * @throws io.fencegate.journal.recovery.JournalForeignException if the directory is not a journal in a supported
      *     format
      * @throws JournalInUseException if another process is recovering or truncating the journal
-     * @throws JournalCorruptException if the history to remove is damaged; nothing is changed
+     * @throws JournalCorruptException if the history to remove is damaged; the damaged part stays
      * @throws UncheckedIOException if a file cannot be written or removed; the call can be retried
      */
     public Removed keepSince(final long timestampNs, final long stepBytes) {
@@ -258,107 +284,77 @@ public final class JournalRetention {
         }
     }
 
-    /** Returns the first position of the first segment whose first record is intact, or 0 if there is none. */
+    /** Returns where the first record or batch ends, in the first segment in which that is intact; else 0. */
     private static long positionFirst(final SegmentSearch search, final List<StoredSegment> stored) {
         long position = 0;
         for (int i = 0; i < stored.size() && position == 0; i++) {
-            position = search.positionFirst(
+            position = search.positionOfFirstBatchEnd(
                     stored.get(i).generation(), stored.get(i).segment());
         }
         return position;
     }
 
     private Removed remove(final long position) {
-        try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
-                TrimmedHistory before = TrimmedHistory.open(directory)) {
-            final Checkpoint start = historyStartAt(position, fenceLog.journalId(), before, fenceLog.checkpoint());
-            final List<StoredSegment> older = segmentsBefore(start);
-            if (older.isEmpty()) {
-                return new Removed(before.checkpoint().position() + 1, 0, 0);
+        final KeptDirectory kept = new KeptDirectory(directory);
+        final OldSegments segments = new OldSegments(directory);
+        if (!hasWork(position, kept)) {
+            return new Removed(historyStart().position() + 1, 0, 0);
+        }
+        try (RetentionLock lock = mode == Mode.WAITING ? RetentionLock.acquire(kept) : RetentionLock.tryAcquire(kept)) {
+            if (lock != null) {
+                WriterLock.checkNotStarting(directory);
+                try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
+                        Removal removal = new Removal(fenceLog, segments, renumbering, onStep)) {
+                    removal.run(historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint()));
+                }
             }
-            final List<StoredSegment> removed = without(older, lastRecordSegments(fenceLog));
-            if (start.position() > before.checkpoint().position()) {
-                write(fenceLog.journalId(), before, start);
-            }
-            // The checkpoint that decides what to keep may come from another process, and not be synced yet.
-            JournalDirectory.sync(directory.root());
-            final Removed summary = summary(start, removed);
-            delete(removed);
-            return summary;
+            return new Removed(historyStart().position() + 1, segments.countRemoved(), segments.lengthRemoved());
         } catch (final IOException e) {
             throw new UncheckedIOException("history cannot be removed: directory=" + directory.root(), e);
         }
     }
 
+    private boolean hasWork(final long position, final KeptDirectory kept) {
+        try (FenceLogFiles fenceLog = FenceLogFiles.open(directory)) {
+            final Checkpoint start = historyStartAt(position, fenceLog.journalId(), fenceLog.checkpoint());
+            return !measured.before(start, Set.of()).isEmpty()
+                    || KeptList.read(kept).version() > 0;
+        }
+    }
+
     private Removed preview(final long position) {
         try (FenceLogFiles fenceLog = FenceLogFiles.open(directory);
-                TrimmedHistory before = TrimmedHistory.open(directory);
                 QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
             final Checkpoint checkpoint = CheckpointOrder.advance(
                     fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), table, IN_MEMORY);
-            final Set<Long> pinned =
-                    checkpoint.equals(fenceLog.checkpoint()) ? lastRecordSegments(fenceLog) : lastRecordSegments(table);
-            final Checkpoint start = historyStartAt(position, fenceLog.journalId(), before, checkpoint);
-            final List<StoredSegment> older = segmentsBefore(start);
-            return summary(older.isEmpty() ? before.checkpoint() : start, without(older, pinned));
+            final Checkpoint start = historyStartAt(position, fenceLog.journalId(), checkpoint);
+            final boolean isNumbered = fenceLog.isNumbered() || table.isNumbered();
+            final List<Long> removed = measured.before(start, isNumbered ? Set.of() : pinned(fenceLog, table));
+            return new Removed(
+                    start.position() + 1,
+                    removed.size(),
+                    removed.stream().mapToLong(measured::length).sum());
         }
     }
 
-    private Checkpoint historyStartAt(
-            final long position, final long journalId, final TrimmedHistory before, final Checkpoint checkpoint) {
-        return new SegmentSearch(directory, journalId, before.checkpoint())
-                .before(Math.min(position, checkpoint.position() + 1));
+    /** Returns the latest start of history that keeps a position, or the current one if that would free no segment. */
+    private Checkpoint historyStartAt(final long position, final long journalId, final Checkpoint checkpoint) {
+        final Checkpoint current = historyStart();
+        final Checkpoint start =
+                new SegmentSearch(directory, journalId, current).before(Math.min(position, checkpoint.position() + 1));
+        return measured.before(start, Set.of()).isEmpty() ? current : start;
     }
 
-    private List<StoredSegment> segmentsBefore(final Checkpoint start) {
-        return listSegments().stream().filter(stored -> stored.isBefore(start)).toList();
-    }
-
-    private static List<StoredSegment> without(final List<StoredSegment> older, final Set<Long> pinned) {
-        return older.stream()
-                .filter(stored -> !pinned.contains(SegmentLocator.key(stored.generation(), stored.segment())))
-                .toList();
-    }
-
-    private Removed summary(final Checkpoint start, final List<StoredSegment> removed) {
-        return new Removed(
-                start.position() + 1,
-                removed.size(),
-                removed.stream().mapToLong(this::length).sum());
-    }
-
-    private static Set<Long> lastRecordSegments(final FenceLedger table) {
+    /** Returns the segments that hold a last record. The resources are in the table, or else still in the file. */
+    private static Set<Long> pinned(final FenceLogFiles fenceLog, final FenceLedger table) {
         final Set<Long> segments = new HashSet<>();
         final FenceState resource = new FenceState();
         for (int handle = 0; handle < table.size(); handle++) {
             segments.add(segmentOf(table.read(handle, resource)));
         }
-        return segments;
-    }
-
-    private void write(final long journalId, final TrimmedHistory before, final Checkpoint start) {
-        try (QueueRecordSource records = new QueueRecordSource(directory, journalId, false);
-                FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
-            TrimmedHistory.write(
-                    directory, journalId, HistoryBegin.advance(before, records, journalId, start, table), table);
-        }
-    }
-
-    /** Returns the keys of the segments that hold a resource's last accepted record. */
-    private static Set<Long> lastRecordSegments(final FenceLogFiles fenceLog) {
-        final Set<Long> segments = new HashSet<>();
-        final FenceState resource = new FenceState();
-        int count = 0;
-        while (fenceLog.nextResource(resource)) {
+        while (table.size() == 0 && fenceLog.nextResource(resource)) {
             segments.add(segmentOf(resource));
-            count++;
-        }
-        if (count != fenceLog.checkpoint().resources()) {
-            throw new JournalCorruptException(
-                    fenceLog.file(),
-                    fenceLog.checkpoint().position(),
-                    "checkpoint is damaged: resources=" + fenceLog.checkpoint().resources() + " intact=" + count);
         }
         return segments;
     }
@@ -379,25 +375,6 @@ public final class JournalRetention {
     }
 
     private long length(final StoredSegment stored) {
-        final Path file = directory.segmentFile(stored.generation(), stored.segment());
-        try {
-            return lengths.estimate(file);
-        } catch (final NoSuchFileException unfinished) {
-            return 0;
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot determine the file size: file=" + file, e);
-        }
-    }
-
-    private void delete(final List<StoredSegment> removed) throws IOException {
-        for (final StoredSegment stored : removed) {
-            directory.deleteSegment(stored.generation(), stored.segment());
-        }
-        for (final long generation :
-                removed.stream().map(StoredSegment::generation).distinct().toList()) {
-            if (directory.segments(generation).isEmpty()) {
-                Files.deleteIfExists(directory.generation(generation));
-            }
-        }
+        return measured.length(SegmentLocator.key(stored.generation(), stored.segment()));
     }
 }

@@ -2,6 +2,8 @@ package io.fencegate.journal;
 
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
+import io.fencegate.journal.fencelog.TrimmedHistory;
+import io.fencegate.journal.kept.KeptRecords;
 import io.fencegate.journal.queue.SegmentReads;
 import io.fencegate.journal.recovery.FenceLedger;
 import io.fencegate.journal.recovery.FenceState;
@@ -12,8 +14,8 @@ import java.util.Map;
 import org.agrona.checksum.Crc32c;
 
 /**
- * Verifies the last accepted records that precede the start of history. Retention must have kept them, and they must
- * match their resources' state.
+ * Verifies what precedes the start of history: the kept files, and the last accepted records. Retention must have kept
+ * those, and they must match their resources' state.
  *
  * <p>Not thread-safe.
  */
@@ -28,14 +30,18 @@ final class LastRecordVerifier {
         this.journalId = journalId;
     }
 
-    /** Verifies the last records that the table has before {@code positionFirst}. */
+    /** Verifies the kept files, and the last records that the table has before {@code positionFirst}. */
     void verify(final FenceLedger table, final long positionFirst) {
         final Map<Integer, Long> missing = new HashMap<>();
-        try (SegmentReads segments = new SegmentReads(directory, journalId)) {
+        final boolean isListRequired = isHistoryStartNumbered();
+        try (SegmentReads segments = new SegmentReads(directory, journalId);
+                KeptRecords kept = new KeptRecords(directory, journalId)) {
+            kept.refresh();
+            kept.verify(isListRequired);
             for (int handle = 0; handle < table.size(); handle++) {
                 table.read(handle, resource);
                 if (resource.hasRecord() && resource.lastPosition() < positionFirst) {
-                    if (!segments.read(resource.lastGeneration(), resource.lastLocator(), record)) {
+                    if (!readLast(segments, kept, table.isNumbered())) {
                         missing.put(handle, resource.lastPosition());
                     } else if (!isIntact()) {
                         throw corrupt("the last record of a resource is damaged");
@@ -46,6 +52,31 @@ final class LastRecordVerifier {
         if (!missing.isEmpty()) {
             checkReplaced(missing);
         }
+    }
+
+    /** Earlier releases, which wrote no list of kept files, never wrote a numbered start of history. */
+    private boolean isHistoryStartNumbered() {
+        try (TrimmedHistory history = TrimmedHistory.open(directory)) {
+            return history.isNumbered();
+        }
+    }
+
+    private boolean readLast(final SegmentReads segments, final KeptRecords kept, final boolean isNumbered) {
+        if (resource.lastPosition() > kept.list().positionCopied()) {
+            if (segments.read(resource.lastGeneration(), resource.lastLocator(), record)) {
+                return true;
+            }
+            // Retention may just have converted the segment that the record pinned.
+            kept.refresh();
+        }
+        final long offset = kept.readLast(resource.lastPosition(), record);
+        if (offset >= 0
+                && isNumbered
+                && (offset != resource.offsetNext() - 1
+                        || !kept.read(resource.handle(), resource.incarnation(), offset, record))) {
+            throw corrupt("S7 is violated, the last record is kept under the wrong offset or incarnation");
+        }
+        return offset >= 0;
     }
 
     private boolean isIntact() {

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.journal.disk.JournalDirectory;
 import io.fencegate.journal.fencelog.FenceLogFiles;
 import io.fencegate.journal.fencelog.TrimmedHistory;
+import io.fencegate.journal.kept.KeptDirectory;
+import io.fencegate.journal.kept.KeptList;
 import io.fencegate.journal.queue.SegmentLocator;
 import io.fencegate.journal.queue.SegmentSearch;
 import io.fencegate.journal.recovery.Checkpoint;
@@ -78,9 +80,9 @@ class JournalRetentionTest {
     void theLastRecordOfEveryResourceStaysAndIsReadAfterAStart() {
         try (Journal journal = filled()) {
             final JournalRetention.Removed removed = keepFrom(Long.MAX_VALUE);
-            assertEquals(4, removed.segments());
-            assertTrue(removed.bytes() > 3 << 20, () -> "bytes=" + removed.bytes());
-            assertEquals(List.of(1, 6), segments(), "the old write's, and the checkpoint's");
+            assertEquals(5, removed.segments());
+            assertTrue(removed.bytes() > 4 << 20, () -> "bytes=" + removed.bytes());
+            assertEquals(List.of(6), segments(), "the checkpoint's; the old write was copied");
             fill(journal, 7);
         }
         try (Journal journal = rig.openTold(temporary);
@@ -95,12 +97,31 @@ class JournalRetentionTest {
             journal.sync();
             JournalCheckpoint.write(temporary, 0);
             keepFrom(1);
-            assertFalse(segments().contains(1), "nobody needs it any more");
-            assertTrue(stored.read(1, 3, locator, record), "its file is still open, and takes up space");
+            assertEquals(List.of(), keptFiles(), "nobody needs it any more");
             stored.closeRemoved();
             assertFalse(stored.read(1, 3, locator, record));
         }
         assertNull(JournalVerifier.verify(temporary).violation());
+    }
+
+    @Test
+    void aRemovedSegmentIsReadUntilItsFileIsClosed() {
+        try (Journal journal = filled();
+                StoredRecords stored = journal.openStored()) {
+            final Checkpoint first =
+                    new SegmentSearch(new JournalDirectory(temporary), journalId(), Checkpoint.NONE).before(2);
+            final RecordView record = new RecordView();
+            assertTrue(stored.read(1, 1, first.locator(), record));
+            keepFrom(Long.MAX_VALUE);
+            assertFalse(segments().contains(1), "nobody needs it any more");
+            assertTrue(stored.read(1, 1, first.locator(), record), "its file is still open, and takes up space");
+            stored.closeRemoved();
+            assertFalse(stored.read(1, 1, first.locator(), record));
+        }
+    }
+
+    private List<KeptList.Item> keptFiles() {
+        return KeptList.read(new KeptDirectory(new JournalDirectory(temporary))).items();
     }
 
     @Test
@@ -136,7 +157,7 @@ class JournalRetentionTest {
                 JournalReader ofWhatStays = Replay.of(temporary).open();
                 JournalReader ofWhatGoes = Replay.of(temporary).open()) {
             assertEquals(6, journal.segment());
-            assertEquals(1, ofWhatStays.poll(record -> {}, 1));
+            assertTrue(ofWhatStays.poll(record -> {}, 1000) > 30, "in the last segment");
             assertEquals(30, ofWhatGoes.poll(record -> {}, 30), "in the second segment");
             ofWhatGoes.checkKept();
             keepFrom(Long.MAX_VALUE);
@@ -178,11 +199,11 @@ class JournalRetentionTest {
         final JournalRetention retention = new JournalRetention(temporary);
         assertEquals(new JournalRetention.Removed(1, 0, 0), retention.keepLast(100 << 20, Long.MAX_VALUE));
         retention.keepLast(3 << 20, 1);
-        assertEquals(List.of(1, 2, 3, 4, 5, 6), segments(), "one step: the first one, which holds a last record");
+        assertEquals(List.of(2, 3, 4, 5, 6), segments(), "one step: the first one");
         assertTrue(retention.keepLast(3 << 20, 1).positionFirst() > 30, "the next step goes on");
-        assertEquals(List.of(1, 3, 4, 5, 6), segments(), "the last one has only just begun");
+        assertEquals(List.of(3, 4, 5, 6), segments(), "the last one has only just begun");
         retention.keepLast(0, Long.MAX_VALUE);
-        assertEquals(List.of(1, 6), segments());
+        assertEquals(List.of(6), segments());
         assertNull(JournalVerifier.verify(temporary).violation());
     }
 
@@ -328,7 +349,7 @@ class JournalRetentionTest {
         }
         assertNull(JournalVerifier.verify(temporary).violation());
         keepFrom(1);
-        assertEquals(List.of(1, 6), segments(), "the next one removes what was left");
+        assertEquals(List.of(6), segments(), "the next one removes what was left");
     }
 
     @Test
@@ -347,11 +368,12 @@ class JournalRetentionTest {
     void aMissingLastRecordIsNamed() throws IOException {
         filled().close();
         keepFrom(Long.MAX_VALUE);
-        new JournalDirectory(temporary).deleteSegment(1, 1);
+        final KeptDirectory kept = new KeptDirectory(new JournalDirectory(temporary));
+        Files.delete(kept.file(keptFiles().get(0).id()));
         final JournalCorruptException missing =
                 JournalVerifier.verify(temporary).violation();
         assertEquals(3, missing.position());
-        assertEquals("the last record of a resource is missing: name=old", missing.reason());
+        assertEquals("a kept file is missing", missing.reason());
     }
 
     @Test
@@ -402,7 +424,7 @@ class JournalRetentionTest {
         final JournalRetention.Removed predicted =
                 JournalRetention.dryRun(temporary).keepLast(0, Long.MAX_VALUE);
         assertEquals(files, listing());
-        assertEquals(6, predicted.segments());
+        assertEquals(7, predicted.segments());
 
         JournalCheckpoint.write(temporary, 0);
         assertEquals(predicted, JournalRetention.dryRun(temporary).keepLast(0, Long.MAX_VALUE));

@@ -26,7 +26,7 @@ public final class BackupFiles implements LiveCopy.Target {
     }
 
     /**
-     * Hard-links the complete segments of an earlier backup of the same journal, instead of copying them again.
+     * Hard-links the complete segments and the kept files of an earlier backup of the same journal, instead of copying them again.
      *
      * @param journal the directory of that backup's journal
      * @param manifest of that backup

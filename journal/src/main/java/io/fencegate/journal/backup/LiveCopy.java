@@ -2,7 +2,10 @@ package io.fencegate.journal.backup;
 
 import io.fencegate.journal.disk.FileBytes;
 import io.fencegate.journal.disk.JournalDirectory;
+import io.fencegate.journal.kept.KeptDirectory;
+import io.fencegate.journal.kept.KeptList;
 import io.fencegate.journal.queue.SegmentLength;
+import io.fencegate.journal.recovery.JournalCorruptException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,8 +16,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -25,14 +30,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Internal: copies a journal that is being written, in a state that power loss could have left. The order matters:
  * <ol>
  * <li>The segments are listed and opened first, so retention cannot remove their data.
- * <li>The start of history is captured, and then the checkpoint, which is therefore not older.
+ * <li>The start of history is captured with its kept files, and then the checkpoint, which is therefore not older.
  * <li>The fence log's synced positions and end are captured next, so they are not after the last record. A later
  * reclaim would drop a record whose deletion the copy lacks. Recovery takes later fences from the records.
  * <li>The last record is chosen, and nothing after it is copied, so the records have no holes.
  * </ol>
  *
  * <p>If retention removes a segment that was not open yet, or the gateway restarts, these steps are repeated. Complete
- * segments are copied only once, so a later round has only the newest ones left. A concurrent truncation can still
+ * segments and kept files are copied only once, so a later round has only the newest ones left. A concurrent truncation can still
  * corrupt the copy, so the caller verifies it. Each instance makes one copy.
  */
 public final class LiveCopy {
@@ -47,7 +52,10 @@ public final class LiveCopy {
     private final Map<SegmentKey, List<SourceFile>> openSegments = new HashMap<>();
     private final List<SourceFile> openState = new ArrayList<>();
     private final List<String> copiedForRound = new ArrayList<>();
+    private final List<SourceFile> openKept = new ArrayList<>();
+    private final Set<String> completeKept = new HashSet<>();
     private final JournalDirectory source;
+    private final KeptDirectory keptDirectory;
     private final Target target;
 
     /**
@@ -115,11 +123,12 @@ public final class LiveCopy {
 
     public LiveCopy(final Path source, final Target target) {
         this.source = new JournalDirectory(source);
+        keptDirectory = new KeptDirectory(this.source);
         this.target = target;
     }
 
     /**
-     * Copies the checkpoint, the fence log, the start of history and the segments.
+     * Copies the checkpoint, the fence log, the start of history, the kept files and the segments.
      *
      * @param endFinder called once in each round
      * @return where the copy ends
@@ -137,6 +146,8 @@ public final class LiveCopy {
                 openSegments.clear();
                 close(openState);
                 openState.clear();
+                close(openKept);
+                openKept.clear();
             }
             discard(copiedForRound);
             copiedForRound.clear();
@@ -151,8 +162,8 @@ public final class LiveCopy {
         final SortedSet<SegmentKey> segments = listSegments();
         discardRemoved(segments);
         openAhead(segments);
-        final List<Long> trimmed = source.trimmed();
-        if (!tryOpenState(trimmed)) {
+        final KeptList kept = KeptList.read(keptDirectory);
+        if (!tryOpenKept(kept) || !tryOpenState(kept)) {
             return null;
         }
         final long[] stateEnds = measureState();
@@ -164,12 +175,13 @@ public final class LiveCopy {
         final SortedSet<SegmentKey> wanted = upTo(last, segments);
         openAhead(wanted);
         copyState(stateEnds);
+        copyKept(kept);
         boolean isComplete = true;
         for (final SegmentKey segment : wanted) {
             if (!complete.containsKey(segment)
                     && !tryCopy(segment, segment.equals(last) ? end.offset : Long.MAX_VALUE)) {
-                // Retention moves the start of history first. Otherwise this segment is not needed, or is lost.
-                isComplete &= trimmed.equals(source.trimmed());
+                // Retention commits a new list of kept files first. Otherwise this segment is not needed, or is lost.
+                isComplete &= kept.isCurrent(keptDirectory);
             }
         }
         return isComplete ? end : null;
@@ -241,10 +253,45 @@ public final class LiveCopy {
         }
     }
 
-    private boolean tryOpenState(final List<Long> trimmed) throws IOException {
+    private boolean tryOpenKept(final KeptList kept) throws IOException {
         try {
-            if (!trimmed.isEmpty()) {
-                open(source.trimmed(trimmed.get(trimmed.size() - 1)), 0, openState);
+            for (final KeptList.Item item : kept.items()) {
+                final Path file = keptDirectory.file(item.id());
+                if (!completeKept.contains(nameOf(file))) {
+                    open(file, 0, openKept);
+                }
+            }
+            return true;
+        } catch (final NoSuchFileException removed) {
+            if (kept.isCurrent(keptDirectory)) {
+                throw new JournalCorruptException(removed.getFile(), kept.positionStart(), "a kept file is missing");
+            }
+            return false;
+        }
+    }
+
+    private void copyKept(final KeptList kept) throws IOException {
+        final Set<String> replaced = new HashSet<>(completeKept);
+        kept.items().forEach(item -> replaced.remove(nameOf(keptDirectory.file(item.id()))));
+        discard(List.copyOf(replaced));
+        completeKept.removeAll(replaced);
+        for (final SourceFile file : openKept) {
+            target.copy(file, Long.MAX_VALUE);
+            completeKept.add(file.name);
+        }
+    }
+
+    private String nameOf(final Path file) {
+        return source.root().relativize(file).toString();
+    }
+
+    private boolean tryOpenState(final KeptList kept) throws IOException {
+        try {
+            if (kept.version() > 0) {
+                open(kept.path(keptDirectory), 0, openState);
+            }
+            if (kept.positionStart() > 0) {
+                open(source.trimmed(kept.positionStart()), 0, openState);
             }
             final long checkpoint = source.checkpointLast();
             open(source.checkpoint(checkpoint), 0, openState);
@@ -259,10 +306,8 @@ public final class LiveCopy {
     }
 
     private void open(final Path path, final int headLength, final List<SourceFile> files) throws IOException {
-        final SourceFile file = new SourceFile(
-                source.root().relativize(path).toString(),
-                FileChannel.open(path, StandardOpenOption.READ),
-                new byte[headLength]);
+        final SourceFile file =
+                new SourceFile(nameOf(path), FileChannel.open(path, StandardOpenOption.READ), new byte[headLength]);
         files.add(file);
         FileBytes.fill(ByteBuffer.wrap(file.head), file.channel, 0);
     }

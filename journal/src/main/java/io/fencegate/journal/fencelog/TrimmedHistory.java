@@ -54,8 +54,15 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
         }
     }
 
+    /** Writes and syncs a new start of history in a temporary file. Returns that file, for the caller to rename. */
+    public static Path prepare(
+            final JournalDirectory directory, final long journalId, final Checkpoint start, final FenceLedger table)
+            throws IOException {
+        return CheckpointFile.write(directory.trimmed(start.position()), journalId, start, table);
+    }
+
     /**
-     * Moves the start of history forward and syncs it. Earlier segments may be removed once this returns.
+     * Moves the start of history forward and syncs it. Only for a journal without kept files.
      *
      * @param start the point after which history is retained
      * @param table every resource's state at that point
@@ -65,7 +72,7 @@ public final class TrimmedHistory implements EntrySource, AutoCloseable {
             final JournalDirectory directory, final long journalId, final Checkpoint start, final FenceLedger table) {
         try {
             final Path path = directory.trimmed(start.position());
-            Files.move(CheckpointFile.write(path, journalId, start, table), path, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(prepare(directory, journalId, start, table), path, StandardCopyOption.ATOMIC_MOVE);
             JournalDirectory.sync(directory.root());
             for (final long older : directory.trimmed()) {
                 if (older < start.position()) {

@@ -3,9 +3,13 @@ package io.fencegate.journal.kept;
 import io.fencegate.journal.disk.JournalDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +41,8 @@ public record KeptDirectory(JournalDirectory journal) {
         return journal.root().resolve(NAME);
     }
 
-    Path lock() {
+    /** Returns the file that is locked while retention runs. */
+    public Path lock() {
         return journal.root().resolve("retention.lock");
     }
 
@@ -79,6 +84,37 @@ public record KeptDirectory(JournalDirectory journal) {
     /** Returns the position after which history starts, or 0 if retention has removed nothing. */
     long positionStart() {
         return journal.trimmed().stream().reduce(0L, Math::max);
+    }
+
+    /** Returns the bytes that are free on the journal's disk, including the disk reserve. */
+    public long freeLength() {
+        try {
+            return Files.getFileStore(journal.root()).getUsableSpace();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot determine the free space: directory=" + journal.root(), e);
+        }
+    }
+
+    /** Gives a file to the journal's owner, so that a command that root runs does not lock the gateway out of it. */
+    public void adoptOwner(final Path file) throws IOException {
+        final UserPrincipal owner = Files.getOwner(journal.root());
+        try {
+            if (!owner.equals(Files.getOwner(file))) {
+                Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setOwner(owner);
+            }
+        } catch (final FileSystemException notPermitted) {
+            // Other users write to the journal through its group.
+            return;
+        }
+    }
+
+    /** Returns the temporary files that only retention writes. */
+    List<Path> temporaryFiles() throws IOException {
+        try (Stream<Path> paths = Files.list(journal.root())) {
+            return paths.filter(path -> path.getFileName().toString().matches("(retention|trimmed-).*\\.new"))
+                    .toList();
+        }
     }
 
     /** Returns all lists and kept files, whether or not they apply. */

@@ -112,7 +112,10 @@ public record KeptList(long positionStart, long version, long positionCopied, Li
                 ByteBuffer.allocate(FIXED_LENGTH + items.size() * ITEM_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
         list.putLong(MAGIC).putLong(positionStart).putLong(positionCopied);
         for (final Item item : items) {
-            list.putLong(item.id).putLong(item.length).putLong(item.positionFirst).putLong(item.positionLast);
+            list.putLong(item.id)
+                    .putLong(item.length)
+                    .putLong(item.positionFirst)
+                    .putLong(item.positionLast);
         }
         list.putInt(checksum(list.array())).flip();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {

@@ -186,7 +186,33 @@ public final class KeptRecords implements AutoCloseable {
         return -1;
     }
 
-    KeptList list() {
+    /** Adds the bytes that each handle's records take in the kept files to the array's element for that handle. */
+    public void addLengths(final long[] lengths) {
+        for (final KeptFile file : files) {
+            for (int i = 0; i < file.runCount(); i++) {
+                if (file.run(i, run).handle() < lengths.length) {
+                    lengths[run.handle()] += run.lengthFrom(run.offsetFirst());
+                }
+            }
+        }
+    }
+
+    /**
+     * Verifies every row and record of the kept files.
+     *
+     * @param isListRequired whether retention must have written a list for this start of history
+     */
+    public void verify(final boolean isListRequired) {
+        if (isListRequired && list.version() == 0) {
+            throw list.missing(directory);
+        }
+        for (final KeptFile file : files) {
+            KeptFileVerifier.verify(file, reader);
+        }
+    }
+
+    /** Returns the list as of the last {@link #refresh()}. */
+    public KeptList list() {
         return list;
     }
 

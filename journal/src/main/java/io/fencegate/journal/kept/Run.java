@@ -29,7 +29,10 @@ final class Run {
     }
 
     boolean holds(final int wantedHandle, final long wantedIncarnation, final long offset) {
-        return handle == wantedHandle && incarnation == wantedIncarnation && offset >= offsetFirst && offset < offsetEnd();
+        return handle == wantedHandle
+                && incarnation == wantedIncarnation
+                && offset >= offsetFirst
+                && offset < offsetEnd();
     }
 
     int handle() {

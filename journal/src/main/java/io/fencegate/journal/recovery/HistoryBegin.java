@@ -1,5 +1,7 @@
 package io.fencegate.journal.recovery;
 
+import java.util.function.Predicate;
+
 /**
  * Computes a later start of history for retention. It replays and verifies the records to be removed, and captures
  * every resource's state at the new start, so that the retained records can still be fully verified.
@@ -25,10 +27,33 @@ public final class HistoryBegin {
             final long journalId,
             final Checkpoint target,
             final FenceLedger table) {
+        return advance(before, records, journalId, target, table, record -> true);
+    }
+
+    /**
+     * Like {@link #advance(EntrySource, RecordSource, long, Checkpoint, FenceLedger)}, but may end before the target.
+     *
+     * @param continues receives each record before the table does, and returns false to end after it
+     */
+    public static Checkpoint advance(
+            final EntrySource before,
+            final RecordSource records,
+            final long journalId,
+            final Checkpoint target,
+            final FenceLedger table,
+            final Predicate<RecordView> continues) {
         FenceLogReplay.restore(before, table);
         final RecordChain chain = new RecordChain(records, journalId, before.checkpoint(), target.position());
-        JournalRecovery.replay(chain, records, table, target.position());
-        if (chain.crc() != target.crc()) {
+        final RecordView record = new RecordView();
+        boolean isContinued = true;
+        while (isContinued && chain.position() < target.position() && chain.next(record)) {
+            isContinued = continues.test(record);
+            final String violation = table.apply(record);
+            if (violation != null) {
+                throw new JournalCorruptException(records.file(), record.position(), violation);
+            }
+        }
+        if (isContinued && chain.crc() != target.crc()) {
             throw new JournalCorruptException(
                     records.file(),
                     target.position(),

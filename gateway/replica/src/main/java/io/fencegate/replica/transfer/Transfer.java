@@ -1,5 +1,6 @@
 package io.fencegate.replica.transfer;
 
+import io.fencegate.journal.kept.KeptDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ final class Transfer {
 
     /** The files that are copied, relative to the journal. No such name leads out of it. */
     static final Pattern FILE_NAME = Pattern.compile("writer\\.origin|(checkpoint|trimmed)-\\d+|fence-\\d+\\.log"
-            + "|gen-\\d+/seg-\\d+/(metadata\\.cq4t|20000101F\\.cq4)");
+            + "|gen-\\d+/seg-\\d+/(metadata\\.cq4t|20000101F\\.cq4)|" + KeptDirectory.PATHS);
 
     private Transfer() {}
 
