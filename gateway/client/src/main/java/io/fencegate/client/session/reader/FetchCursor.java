@@ -255,7 +255,7 @@ public final class FetchCursor {
         final int index = record.batchIndex();
         final int count = record.batchCount();
         final boolean isNextOfBatch = received.batchRemaining > 0
-                ? count - index == received.batchRemaining
+                ? index > 0 && count - index == received.batchRemaining
                 : index == 0 || received.position == 0;
         return isNextOfBatch
                 && index < count

@@ -1,0 +1,266 @@
+package io.fencegate.client.takeover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fencegate.client.error.HistoryChangedException;
+import io.fencegate.client.error.InDoubtException;
+import io.fencegate.client.error.NotReachableException;
+import io.fencegate.client.error.RefusedException;
+import io.fencegate.client.error.StateFailedException;
+import io.fencegate.client.fetch.CursorRequest;
+import io.fencegate.client.log.LogState;
+import io.fencegate.client.session.reader.ModelResource;
+import io.fencegate.client.session.reader.RecordQueue;
+import io.fencegate.client.session.writer.Batch;
+import io.fencegate.client.session.writer.GatewayIdentity;
+import io.fencegate.client.session.writer.ResourceTail;
+import io.fencegate.codecs.packed.AppendRecords;
+import io.fencegate.core.grant.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The faults of a take-over that need exact timing, against a resource that is a list. */
+class LogReplicaTest {
+    private final ModelResource resource = new ModelResource();
+    private final Node holder = new Node();
+    private final Node standby = new Node();
+    private boolean isGatewayDown;
+
+    @Test
+    void aWriteInDoubtEndsTheTenureAndIsAppliedOnceIfItWasStored() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a");
+        writer.afterAppend = new InDoubtException("r", 1, 2, 2, Verdict.STALE_TOKEN, 2, 2);
+        assertThrows(InDoubtException.class, () -> holder.append(writer, "b", "c"));
+        assertEquals(List.of("a"), holder.entries);
+        assertFalse(holder.replica.isHeldBy(writer));
+        assertThrows(IllegalStateException.class, () -> holder.append(writer, "d"));
+
+        holder.replica.poll();
+        assertEquals(List.of("a", "b", "c"), holder.entries);
+    }
+
+    @Test
+    void aLoadThatATrimOvertakesStartsAgain() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a", "b", "c");
+        holder.replica.snapshot(writer);
+        resource.countMax = 1;
+        standby.onApply = entry -> {
+            standby.onApply = next -> {};
+            holder.append(writer, "d");
+            holder.replica.snapshot(writer);
+        };
+        standby.replica.catchUp();
+        assertEquals(List.of("a", "b", "c", "d"), standby.entries);
+        assertEquals(resource.records.size(), standby.replica.nextOffset());
+    }
+
+    @Test
+    void aLoadThatAnOutageInterruptsLeavesNoReadableState() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a", "b", "c");
+        holder.replica.snapshot(writer);
+        resource.countMax = 1;
+        standby.onApply = entry -> isGatewayDown = true;
+        assertThrows(NotReachableException.class, standby.replica::catchUp);
+        assertEquals(List.of("a"), standby.entries);
+        assertThrows(NotReachableException.class, standby.replica::checkReadable);
+
+        standby.onApply = entry -> {};
+        isGatewayDown = false;
+        // Even if power loss has undone the trim, records must not be applied to half a snapshot.
+        final long first = resource.offsetFirst;
+        resource.offsetFirst = 0;
+        assertThrows(RefusedException.class, standby.replica::catchUp);
+        assertEquals(List.of("a"), standby.entries);
+
+        resource.offsetFirst = first;
+        final Node other = new Node();
+        other.onApply = entry -> isGatewayDown = true;
+        assertThrows(NotReachableException.class, other.replica::catchUp);
+        other.onApply = entry -> {};
+        isGatewayDown = false;
+        other.replica.poll();
+        other.replica.checkReadable();
+        assertEquals(List.of("a", "b", "c"), other.entries);
+    }
+
+    @Test
+    void aFullDiskFailsASnapshotButNotTheTenure() {
+        final Writer writer = holder.takeOver();
+        holder.append(writer, "a", "b", "c");
+        writer.chunksLeft = 2;
+        assertThrows(RefusedException.class, () -> holder.replica.snapshot(writer));
+        assertEquals(0, resource.offsetFirst);
+
+        assertEquals(5, holder.append(writer, "d"));
+        standby.replica.catchUp();
+        assertEquals(List.of("a", "b", "c", "d"), standby.entries);
+    }
+
+    @Test
+    void aStandbyThatAloneHasTheHistoryStoresItWhenItTakesOver() {
+        resource.append("a");
+        resource.append("b");
+        standby.replica.poll();
+        resource.offsetFirst = 1;
+        standby.takeOver();
+        holder.replica.catchUp();
+        assertEquals(List.of("a", "b"), holder.entries);
+
+        final int size = resource.records.size();
+        holder.takeOver();
+        assertEquals(size, resource.records.size(), "a history that starts with a snapshot needs no other");
+    }
+
+    @Test
+    void aTakeOverEndsAtTheRecordThatTheOpenReported() {
+        resource.append("a");
+        resource.append("lost");
+        final Writer writer = new Writer();
+        resource.records.remove(1);
+        resource.append("other");
+        assertThrows(HistoryChangedException.class, () -> holder.replica.takeOver(writer));
+        assertFalse(holder.replica.isHeldBy(writer));
+    }
+
+    @Test
+    void aStateMustNotUseItsLog() {
+        final Writer writer = holder.takeOver();
+        holder.onApply = entry -> holder.append(writer, "nested");
+        final StateFailedException failure = assertThrows(StateFailedException.class, () -> holder.append(writer, "a"));
+        assertInstanceOf(IllegalStateException.class, failure.getCause());
+        assertEquals(1, resource.records.size());
+        assertTrue(holder.replica.failure() == failure);
+    }
+
+    /** A process with a list as its state. */
+    private final class Node {
+        private final List<String> entries = new ArrayList<>();
+        private Consumer<String> onApply = entry -> {};
+        private final LogReplica replica = new LogReplica(
+                "r",
+                LogState.ofText(this::apply, entries::stream, entries::clear),
+                (request, isFollowing) -> new Feed(request));
+
+        Node() {
+            replica.follow();
+        }
+
+        private void apply(final String entry) {
+            entries.add(entry);
+            onApply.accept(entry);
+        }
+
+        Writer takeOver() {
+            final Writer writer = new Writer();
+            replica.takeOver(writer);
+            return writer;
+        }
+
+        long append(final Writer writer, final String... texts) {
+            return replica.append(writer, LogRecords.payloadsOf(texts));
+        }
+    }
+
+    private final class Feed implements RecordFeed {
+        private final CursorRequest request;
+
+        Feed(final CursorRequest request) {
+            this.request = request;
+        }
+
+        @Override
+        public RecordQueue poll() {
+            resource.serve(request.cursor());
+            return request.takeReady();
+        }
+
+        @Override
+        public RecordQueue take() {
+            RecordQueue records;
+            do {
+                if (isGatewayDown) {
+                    throw request.unreachable();
+                }
+                records = poll();
+            } while (records == null && !request.cursor().isEnded());
+            return records;
+        }
+
+        @Override
+        public long offsetFirst() {
+            return request.cursor().offsetFirst();
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private final class Writer implements LogWriter {
+        private final Written lastAtOpen = resource.records.isEmpty() ? new Written(-1, 0, 0) : lastChunk();
+        private RuntimeException afterAppend;
+        private int chunksLeft = Integer.MAX_VALUE;
+
+        @Override
+        public long token() {
+            return 1;
+        }
+
+        @Override
+        public ResourceTail tail() {
+            return new ResourceTail(
+                    new GatewayIdentity(resource.journalId, resource.generation),
+                    lastAtOpen.offset() + 1,
+                    lastAtOpen.generation(),
+                    lastAtOpen.position());
+        }
+
+        @Override
+        public Written append(final long offset, final List<byte[]> payloads) {
+            assertEquals(resource.records.size(), offset);
+            resource.append(0, payloads);
+            if (afterAppend != null) {
+                throw afterAppend;
+            }
+            return lastChunk();
+        }
+
+        @Override
+        public void trim(final long before) {
+            resource.offsetFirst = Math.max(resource.offsetFirst, before);
+        }
+
+        @Override
+        public int chunkLengthMax() {
+            return 5;
+        }
+
+        @Override
+        public void writeChunk(final Batch chunk) {
+            if (chunksLeft-- <= 0) {
+                throw new RefusedException(Verdict.STORAGE_FULL, "r", 1, "");
+            }
+            assertEquals(resource.records.size(), chunk.offsetExpected());
+            final byte[] payload = new byte[chunk.length()];
+            chunk.packed().getBytes(AppendRecords.HEAD_LENGTH, payload);
+            resource.append(chunk.flags(), List.of(payload));
+        }
+
+        @Override
+        public void flushChunks() {}
+
+        @Override
+        public Written lastChunk() {
+            final ModelResource.Stored last = resource.records.get(resource.records.size() - 1);
+            return new Written(resource.records.size() - 1, last.generation(), last.position());
+        }
+    }
+}
