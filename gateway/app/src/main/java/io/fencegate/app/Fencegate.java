@@ -26,6 +26,7 @@ import io.fencegate.app.request.DeleteCommand;
 import io.fencegate.app.request.KeysCommand;
 import io.fencegate.app.request.LeasesCommand;
 import io.fencegate.app.request.LimitsCommand;
+import io.fencegate.app.request.ListCommand;
 import io.fencegate.app.request.RaiseFloorCommand;
 import io.fencegate.app.request.ReadCommand;
 import io.fencegate.app.request.ReleaseCommand;
@@ -128,6 +129,7 @@ public final class Fencegate extends RootCommand {
         commands.put("lock", LockCommand::new);
         commands.put("write", WriteCommand::new);
         commands.put("read", ReadCommand::new);
+        commands.put("list", ListCommand::new);
         commands.put("delete", DeleteCommand::new);
         commands.put("trim", TrimCommand::new);
         commands.put(

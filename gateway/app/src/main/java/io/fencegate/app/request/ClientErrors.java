@@ -9,6 +9,7 @@ import io.fencegate.client.error.DeniedException;
 import io.fencegate.client.error.FencegateException;
 import io.fencegate.client.error.ForeignWritesException;
 import io.fencegate.client.error.GatewayWentBackException;
+import io.fencegate.client.error.HistoryTrimmedException;
 import io.fencegate.client.error.InDoubtException;
 import io.fencegate.client.error.LeaseLostException;
 import io.fencegate.client.error.LeaseRefusedException;
@@ -185,6 +186,13 @@ final class ClientErrors {
         }
         if (refused instanceof OffsetMismatchException mismatch) {
             details.put("requestedOffset", mismatch.requestedOffset()).put("nextOffset", mismatch.nextOffset());
+        }
+        if (refused instanceof HistoryTrimmedException trimmed) {
+            return new CommandException(
+                    ExitCode.REFUSED,
+                    "TRIMMED: a trim or retention has removed the requested records: " + detailsOf(trimmed)
+                            + "; read the rest with --from-offset " + trimmed.firstOffset(),
+                    details.put("firstOffset", trimmed.firstOffset()));
         }
         final ExitCode exitCode = isTransient(refused.verdict()) ? ExitCode.NOT_REACHABLE : ExitCode.REFUSED;
         return new CommandException(exitCode, explain(refused.verdict()) + ": " + detailsOf(refused), details);

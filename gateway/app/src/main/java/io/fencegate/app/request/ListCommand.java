@@ -1,0 +1,99 @@
+package io.fencegate.app.request;
+
+import io.fencegate.app.cli.CommandException;
+import io.fencegate.app.cli.ExitCode;
+import io.fencegate.app.cli.Formats;
+import io.fencegate.app.cli.JsonObject;
+import io.fencegate.app.cli.Terminal;
+import io.fencegate.client.FencegateClient;
+import io.fencegate.client.log.ResourceInfo;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code fencegate list}: lists the resources that have records. */
+@Command(
+        name = "list",
+        description = {
+            "List resources with their offsets, size, fence and last write.",
+            "Lists all partitions in name order, or fails. Includes only names that the login may use.",
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  $ fencegate list",
+            "  $ fencegate list orders/ --json",
+            "  $ fencegate list --limit 100 --after orders/17",
+            "",
+            "Exit codes: 0 success; 1 refused; 2 invalid usage; 3 a gateway is unreachable."
+        })
+public final class ListCommand extends ClientCommand {
+    private static final String ROW = "%-32s  %10s  %10s  %12s  %-4s  %-28s  %s";
+
+    @Parameters(
+            paramLabel = "PREFIX",
+            arity = "0..1",
+            defaultValue = "",
+            description = "Include only resources whose names start with PREFIX.")
+    private String prefix;
+
+    @Option(names = "--after", paramLabel = "NAME", description = "Start after NAME, the last of the previous page.")
+    private String after = "";
+
+    @Option(names = "--limit", paramLabel = "N", description = "Print at most N resources. Default: all.")
+    private int limit = Integer.MAX_VALUE;
+
+    public ListCommand(final Terminal terminal) {
+        super(terminal, Target.GATEWAY);
+    }
+
+    @Override
+    protected void prepare() {
+        if (!prefix.isEmpty()) {
+            requireName(prefix);
+        }
+        if (!after.isEmpty()) {
+            requireName(after);
+        }
+        if (limit < 1) {
+            throw new CommandException(ExitCode.USAGE, "invalid limit: --limit " + limit + "; expected 1 or more");
+        }
+    }
+
+    @Override
+    protected int execute(final FencegateClient client) {
+        final List<ResourceInfo> resources = client.list(prefix, after, limit);
+        progress().close();
+        if (!json()) {
+            terminal().print(String.format(ROW, "RESOURCE", "FIRST", "NEXT", "BYTES", "KEPT", "FENCE", "LAST WRITE"));
+        }
+        resources.forEach(this::print);
+        return ExitCode.DONE.code();
+    }
+
+    private void print(final ResourceInfo resource) {
+        final Instant lastWrite = Instant.ofEpochSecond(0, resource.lastWriteNs());
+        final JsonObject json = new JsonObject()
+                .put("resource", resource.name())
+                .put("firstOffset", resource.firstOffset())
+                .put("nextOffset", resource.nextOffset())
+                .put("bytes", resource.bytes())
+                .put("kept", resource.isKept())
+                .putExact("fenceToken", resource.fenceToken())
+                .put("lastWrite", lastWrite.toString());
+        print(
+                json,
+                String.format(
+                        ROW,
+                        resource.name(),
+                        resource.firstOffset(),
+                        resource.nextOffset(),
+                        resource.bytes(),
+                        resource.isKept() ? "yes" : "no",
+                        Formats.token(resource.fenceToken()),
+                        lastWrite.truncatedTo(ChronoUnit.SECONDS)));
+    }
+}
