@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fencegate.client.session.writer.Opened;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.codecs.wire.LastRecordEncoder;
+import io.fencegate.codecs.wire.LastRecordWithOffsetEncoder;
 import io.fencegate.codecs.wire.MessageHeaderEncoder;
 import io.fencegate.codecs.wire.OpenRefusedEncoder;
 import io.fencegate.codecs.wire.OpenedEncoder;
+import io.fencegate.codecs.wire.OpenedWithOffsetsEncoder;
 import io.fencegate.codecs.wire.RequestRefusedEncoder;
+import io.fencegate.codecs.wire.TrimmedEncoder;
 import io.fencegate.codecs.wire.WelcomeEncoder;
 import io.fencegate.codecs.wire.WriteAcceptedEncoder;
 import io.fencegate.codecs.wire.WriteRefusedEncoder;
@@ -40,6 +43,9 @@ class ResponseDecoderTest {
         "ACCEPTED, accepted 3/9/4 DUPLICATE 2/88",
         "REFUSED, refused 3/9/4 SEQUENCE_GAP fence=12 client=5 expected=2",
         "RECORD, record 7 9/4/2/88 crc=-2 length=5",
+        "OPENED_WITH_OFFSETS, opened 7 handle=3 token=9 S=4 crc=-2 last=9/4/2/88 base=-3",
+        "RECORD_WITH_OFFSET, record 7 9/4/2/88 crc=-2 length=5 offset=31",
+        "TRIMMED, trimmed 7 OFFSET_MISMATCH fence=12 client=5 next=31",
         "REQUEST_REFUSED, requestRefused 7 template=4 NO_RECORD"
     })
     void everyAnswerIsReadAndNoneThatIsCutShort(final String name, final String expected) {
@@ -95,7 +101,7 @@ class ResponseDecoderTest {
     @Test
     void randomBytesAreNeverMoreThanUnreadable() {
         final Random random = new Random(4711);
-        final String[] names = {"WELCOME", "OPENED", "OPEN_REFUSED", "ACCEPTED", "REFUSED", "RECORD", "REQUEST_REFUSED"
+        final String[] names = {"WELCOME", "OPENED", "OPEN_REFUSED", "ACCEPTED", "REFUSED", "RECORD", "REQUEST_REFUSED", "OPENED_WITH_OFFSETS", "RECORD_WITH_OFFSET", "TRIMMED"
         };
         for (int round = 0; round < FUZZ_ROUNDS; round++) {
             final int length = encode(names[random.nextInt(names.length)]);
@@ -112,6 +118,7 @@ class ResponseDecoderTest {
     private int encode(final String name) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         final int bodyLength = switch (name) {
+            case "OPENED_WITH_OFFSETS", "RECORD_WITH_OFFSET", "TRIMMED" -> encodeWithOffsets(name);
             case "WELCOME" ->
                 new WelcomeEncoder()
                         .wrapAndApplyHeader(buffer, 0, header)
@@ -189,6 +196,46 @@ class ResponseDecoderTest {
                         .correlationId(7)
                         .templateId(4)
                         .verdict((short) Verdict.NO_RECORD.code())
+                        .encodedLength();
+        };
+    }
+
+    private int encodeWithOffsets(final String name) {
+        return switch (name) {
+            case "OPENED_WITH_OFFSETS" ->
+                new OpenedWithOffsetsEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .correlationId(7)
+                        .token(9)
+                        .sequenceLast(4)
+                        .lastToken(9)
+                        .lastSequence(4)
+                        .lastGeneration(2)
+                        .lastPosition(88)
+                        .offsetBase(-3)
+                        .handle(3)
+                        .runningCrc(0xFFFF_FFFEL)
+                        .encodedLength();
+            case "RECORD_WITH_OFFSET" ->
+                new LastRecordWithOffsetEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .correlationId(7)
+                        .token(9)
+                        .sequence(4)
+                        .generation(2)
+                        .position(88)
+                        .recordOffset(31)
+                        .payloadCrc(0xFFFF_FFFEL)
+                        .putPayload(new byte[5], 0, 5)
+                        .encodedLength();
+            default ->
+                new TrimmedEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .correlationId(7)
+                        .fenceToken(12)
+                        .fenceClientId(5)
+                        .offsetNext(31)
+                        .verdict((short) Verdict.OFFSET_MISMATCH.code())
                         .encodedLength();
         };
     }

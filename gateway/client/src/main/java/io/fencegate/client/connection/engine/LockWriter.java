@@ -19,6 +19,7 @@ import io.fencegate.client.session.writer.WriteWindow;
 import io.fencegate.client.session.writer.WriterSession;
 import io.fencegate.client.session.writer.WriterState;
 import io.fencegate.codecs.RecordFlags;
+import io.fencegate.codecs.WireLimits;
 import io.fencegate.core.grant.Grant;
 import java.util.List;
 import java.util.Objects;
@@ -83,6 +84,10 @@ public final class LockWriter {
             this.content = content;
             this.result = result;
             this.future = future;
+        }
+
+        boolean isBlockingAndConditional() {
+            return future == null && content instanceof Batch batch && batch.offsetExpected() != WireLimits.NO_OFFSET;
         }
     }
 
@@ -255,6 +260,10 @@ public final class LockWriter {
                     unreported);
         }
         if (write.future != null && uncompleted().get() >= UNCOMPLETED_MAX) {
+            return false;
+        }
+        // A mismatch is routine, and would take along the writes that other threads had queued after it.
+        if (hasPending() && newest() != null && newest().isBlockingAndConditional()) {
             return false;
         }
         write.sequence = send(write.content);

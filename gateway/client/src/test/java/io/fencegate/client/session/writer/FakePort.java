@@ -1,5 +1,6 @@
 package io.fencegate.client.session.writer;
 
+import io.fencegate.codecs.packed.AppendRecords;
 import io.fencegate.core.grant.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,8 @@ final class FakePort implements SessionPort {
     final List<String> sent = new ArrayList<>();
     long number = 1;
     long openId;
+    long trimId;
+    int payloadLengthMax = 100;
     boolean isFull;
     Verdict refusal;
     GatewayIdentity identity = new GatewayIdentity(42, 1);
@@ -46,7 +49,7 @@ final class FakePort implements SessionPort {
 
     @Override
     public int payloadLengthMax() {
-        return 100;
+        return payloadLengthMax;
     }
 
     @Override
@@ -72,6 +75,30 @@ final class FakePort implements SessionPort {
         }
         sent.add(sequence + "=" + buffer.getStringWithoutLengthAscii(offset, length));
         return true;
+    }
+
+    @Override
+    public boolean offerAppend(final int handle, final long token, final long sequence, final Batch batch) {
+        if (isFull) {
+            return false;
+        }
+        final List<String> payloads = new ArrayList<>();
+        final AppendRecords records = new AppendRecords();
+        records.wrap(batch.packed(), 0, batch.packedLength());
+        while (records.next()) {
+            payloads.add(batch.packed().getStringWithoutLengthAscii(records.payloadOffset(), records.payloadLength()));
+        }
+        sent.add(sequence + "=" + payloads + " if=" + batch.offsetExpected());
+        return true;
+    }
+
+    @Override
+    public long offerTrim(final WriterSession writer, final int handle, final long sequence, final long before) {
+        if (isFull) {
+            return 0;
+        }
+        sent.add("trim before=" + before + " after=" + sequence);
+        return ++trimId;
     }
 
     @Override
