@@ -91,6 +91,42 @@ class SystemTest {
     }
 
     @Test
+    void aConditionalWriteClaimsANameOnce() {
+        final String ticket = acquired("user/alice");
+        final InProcess empty = call("", "write", "user/alice", "--ticket", ticket, "--if-next", "0");
+        assertEquals(2, empty.exitCode(), empty.err());
+
+        final InProcess first = call("a\nb\n", "write", "user/alice", "--ticket", ticket, "--if-next", "0");
+        assertTrue(first.out().matches("ACCEPTED .* offset=0\nACCEPTED .* offset=1\n"), first.out() + first.err());
+
+        final InProcess second = call("c\nd\n", "write", "user/alice", "--ticket", ticket, "--if-next", "0", "--json");
+        assertEquals(1, second.exitCode());
+        assertEquals(2, number(second.out(), "nextOffset"));
+        assertEquals("b\n", call("", "read", "user/alice").out());
+    }
+
+    @Test
+    void anAtomicWriteStoresAllLinesOrNoneAndAHolderTrimsThem() {
+        final String ticket = acquired("batched");
+        final InProcess tooMany = call("x\n".repeat(1001), "write", "batched", "--ticket", ticket, "--atomic");
+        assertEquals(1, tooMany.exitCode());
+        assertTrue(tooMany.err().contains("line=1001 batchCountMax=1000; nothing was written"), tooMany.err());
+
+        final InProcess most =
+                call("x\r\n".repeat(1000), "write", "batched", "--ticket", ticket, "--atomic", "--if-next", "0");
+        assertEquals(1000, most.out().lines().count(), most.err());
+        assertTrue(most.out().endsWith(" offset=999\n"));
+
+        assertTrue(call("", "trim", "batched", "--before", "5").err().contains("DENIED"));
+        final InProcess beyond = call("", "trim", "batched", "--before", "1001", "--ticket", ticket);
+        assertEquals(1, beyond.exitCode());
+        assertTrue(beyond.err().contains("nextOffset=1000"), beyond.err());
+        assertEquals(0, call("", "release", ticket).exitCode());
+        final InProcess trimmed = call("", "trim", "batched", "--before", "1000");
+        assertTrue(trimmed.out().endsWith(" before=1000 nextOffset=1000\n"), trimmed.out() + trimmed.err());
+    }
+
+    @Test
     void aSecondHolderFencesTheFirstOne() {
         final String first = acquired("orders", "--ttl", "300ms");
         final InProcess hello = call("hello\n", "write", "orders", "--ticket", first);

@@ -25,6 +25,7 @@ import io.fencegate.testsupport.Await;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Blocking calls against a gateway whose answers get lost, whose sessions end, and whose fence rises. */
@@ -72,6 +74,34 @@ class FencedWriterTest {
                 "orders " + FIRST + " 2 1 2",
                 last.resource() + " " + last.token() + " " + last.sequence() + " " + last.generation() + " "
                         + last.position());
+    }
+
+    @Test
+    void aGatewayWithoutOffsetsIsAskedAgainByEachCallThatNeedsThem() {
+        final FencedWriter writer = client.open(grant(client, FIRST));
+        assertEquals(-1, writer.write(bytes("one")).offset());
+        assertEquals(-1, writer.read().offset());
+        final List<Executable> calls = List.of(
+                writer::nextOffset,
+                () -> writer.writeIfNext(1, bytes("x")),
+                () -> writer.writeAtomic(List.of(bytes("x"), bytes("y"))),
+                () -> writer.trim(0));
+        for (final Executable call : calls) {
+            final int opens = gateway.opens.get();
+            final RefusedException refused = assertThrows(RefusedException.class, call);
+            assertEquals(Verdict.UNSUPPORTED, refused.verdict());
+            assertTrue(refused.getMessage().contains("Upgrade the gateway"), refused.getMessage());
+            assertTrue(gateway.opens.get() > opens);
+        }
+        assertEquals(2, writer.write(bytes("two")).sequence());
+    }
+
+    @Test
+    void equalityIgnoresTheOffset() {
+        final byte[] payload = bytes("one");
+        assertEquals(
+                Set.of(new Receipt(1, Verdict.ACCEPTED, 2, 3), new LastRecord("orders", 1, 2, 3, 4, payload)),
+                Set.of(new Receipt(1, Verdict.ACCEPTED, 2, 3, 9), new LastRecord("orders", 1, 2, 3, 4, payload, 9)));
     }
 
     @Test
