@@ -50,6 +50,11 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations: {summary: "There is no space for the next journal segment."}
+      - alert: FencegateKeptDataAboveLimit
+        expr: fencegate_gateway_kept_bytes > (fencegate_gateway_retain_bytes > 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "Records that retention must keep exceed journal.retain.length. See fencegate list."}
       - alert: FencegateElections
         expr: increase(fencegate_sequencer_elections_total[10m]) > 3
         labels: {severity: warning}

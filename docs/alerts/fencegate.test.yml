@@ -86,6 +86,19 @@ tests:
           - {labels: 'ALERTS{alertname="FencegateDiskFull",alertstate="firing",severity="critical"}', value: 1}
   - interval: 1m
     input_series:
+      - {series: 'fencegate_gateway_kept_bytes{instance="above"}', values: 5000000x30}
+      - {series: 'fencegate_gateway_retain_bytes{instance="above"}', values: 4194304x30}
+      - {series: 'fencegate_gateway_kept_bytes{instance="below"}', values: 4000000x30}
+      - {series: 'fencegate_gateway_retain_bytes{instance="below"}', values: 4194304x30}
+      - {series: 'fencegate_gateway_kept_bytes{instance="unlimited"}', values: 5000000x30}
+      - {series: 'fencegate_gateway_retain_bytes{instance="unlimited"}', values: 0x30}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FencegateKeptDataAboveLimit",alertstate="firing",instance="above",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
       - {series: 'fencegate_sequencer_elections_total', values: 0+1x30}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}

@@ -229,7 +229,7 @@ public final class GatewayAgents implements AutoCloseable {
         runOnDemand(
                 new SealingAgent(journal), journal::isSealDue, new SleepingMillisIdleStrategy(SealingAgent.IDLE_MS));
         final AgentRunner checkpoints = scheduler.run(
-                new CheckpointAgent(journal, config.journal(), counters::countMissedCheckpoint, errors, clock),
+                new CheckpointAgent(journal, config.journal(), counters, errors, clock),
                 loggingRefusals(new SleepingMillisIdleStrategy(CheckpointAgent.IDLE_MS)));
         // A checkpoint of millions of resources takes long. An interrupt closes its files and aborts it.
         backgroundRunners.add(() -> checkpoints.close(CHECKPOINT_CLOSE_TIMEOUT_MS, interrupted -> {}));

@@ -96,21 +96,24 @@ public final class Settings {
             "256m",
             Readers.size(0, 1L << 40),
             "Disk reserve: free space that the journal leaves unused, 0 to 1t."
-                    + " Writes are refused with STORAGE_FULL rather than use it.");
+                    + " Writes are refused with STORAGE_FULL rather than use it."
+                    + " Retention uses it for copies, and needs twice journal.segment.length.");
 
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_LENGTH = new Setting<>(
             "journal.retain.length",
             "",
             Readers.optional(Readers.size(MIB, 1L << 50)),
             "Amount of journal history to keep, such as 100g; at least 1m."
-                    + " Older segments are removed, but each resource's last record is kept. Empty: no size limit.");
+                    + " Each resource's last record, and the untrimmed records of kept resources, are stored on top of it."
+                    + " Empty: no size limit.");
 
     public static final Setting<Optional<Long>> JOURNAL_RETAIN_AGE = new Setting<>(
             "journal.retain.age",
             "",
             Readers.optional(Readers.retentionMs(60_000, JOURNAL_AGE_MAX_MS)),
             "Age of journal history to keep, such as 30d; at least 60s."
-                    + " Older segments are removed, but each resource's last record is kept. Empty: no age limit.");
+                    + " Each resource's last record, and the untrimmed records of kept resources, stay whatever their age."
+                    + " Empty: no age limit.");
 
     public static final Setting<Integer> PAYLOAD_LENGTH_MAX = new Setting<>(
             "payload.length.max",

@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
         name = "retain",
         description = {
             "Remove old journal segments.",
-            "All fences and each resource's last record are kept. The gateway may be running;"
+            "All fences, each resource's last record, and the untrimmed records of kept resources stay."
+                    + " Such records are copied to files of their own first. The gateway may be running;"
                     + " it does this automatically if journal.retain.length or journal.retain.age is set."
                     + " If DIR holds several members, prints a line for each."
         },
@@ -114,8 +115,8 @@ public final class RetainCommand implements Callable<Integer> {
                                     + removed.bytes() + (isDryRun ? " dryRun=true" : ""));
             if (isDryRun && removed.positionFirst() > 1) {
                 terminal.printNotice("history before position " + removed.positionFirst()
-                        + " would be removed, except for each resource's last record;"
-                        + " segments and bytes count only the space that would be freed");
+                        + " would be removed, except for each resource's last record and the untrimmed records"
+                        + " of kept resources; bytes does not subtract the space that their copies would take");
             }
         } catch (final JournalForeignException | JournalInUseException refused) {
             throw new CommandException(ExitCode.USAGE, refused.getMessage());

@@ -35,6 +35,8 @@ final class MetricHelp {
             case "journalSegment" -> "Number of the journal segment being written.";
             case "journalReserve" -> "Bytes left for writes in the allocated journal segments.";
             case "diskFull" -> "1 while there is no space for the next journal segment, otherwise 0.";
+            case "keptBytes" -> "Bytes of records that are kept beyond the retained history.";
+            case "retainBytes" -> "The limit journal.retain.length in bytes, or 0 if it is not set.";
             case "answers" -> "Responses, by verdict.";
             case "payloadBytes" -> "Payload bytes of accepted writes.";
             case "backPressure" -> "Times that responses to a client became back-pressured.";

@@ -38,6 +38,9 @@ public final class CheckpointAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(CheckpointAgent.class);
     private static final long INTERVAL_NS = 10_000_000_000L;
 
+    /** The shortest interval between checkpoints that are due because the journal has outgrown its limit. */
+    private static final long GROWTH_INTERVAL_NS = 1_000_000_000L;
+
     /**
      * The bytes of records after which a checkpoint is due, however few the records and however recent the last one.
      */
@@ -46,10 +49,11 @@ public final class CheckpointAgent implements Agent {
     /** At this multiple of that backlog the agent stops resting, so that a fast writer does not outrun it. */
     private static final int HURRY_FACTOR = 4;
 
-    /**
-     * A checkpoint is due after an eighth of the retained bytes or time, so that retention can remove older history.
-     */
-    private static final int GROWTH_SHARE = 8;
+    /** A checkpoint is due after this share of the retained bytes, so that retention can remove older history. */
+    private static final int GROWTH_SHARE = 16;
+
+    /** The same for the retained time. */
+    private static final int AGE_SHARE = 8;
 
     /**
      * The bytes of history that one duty cycle reads and removes. Bounded, because closing the gateway waits for it.
@@ -58,10 +62,12 @@ public final class CheckpointAgent implements Agent {
 
     private final Journal journal;
     private final JournalConfig config;
-    private final Runnable onMissed;
+    private final CheckpointCounters counters;
     private final ErrorHandler errors;
     private final NanoClock clock;
     private final RetentionClock retentionClock;
+    private final JournalRetention retention;
+    private final KeptDataMonitor keptData;
     private final long backlogLengthMax;
     private Checkpoint last;
     private int segmentLast;
@@ -74,31 +80,33 @@ public final class CheckpointAgent implements Agent {
     /**
      * Creates the agent.
      *
-     * @param onMissed called for each checkpoint that failed and is postponed
+     * @param counters receive postponed checkpoints and the size of the kept files
      * @param errors receives the causes of failed checkpoints and of failed retention
      */
     public CheckpointAgent(
             final Journal journal,
             final JournalConfig config,
-            final Runnable onMissed,
+            final CheckpointCounters counters,
             final ErrorHandler errors,
             final NanoClock clock) {
-        this(journal, config, onMissed, errors, clock, BACKLOG_LENGTH_MAX);
+        this(journal, config, counters, errors, clock, BACKLOG_LENGTH_MAX);
     }
 
     CheckpointAgent(
             final Journal journal,
             final JournalConfig config,
-            final Runnable onMissed,
+            final CheckpointCounters counters,
             final ErrorHandler errors,
             final NanoClock clock,
             final long backlogLengthMax) {
         this.backlogLengthMax = backlogLengthMax;
         this.journal = journal;
         this.config = config;
-        this.onMissed = onMissed;
+        this.counters = counters;
         this.errors = errors;
         this.clock = clock;
+        retention = JournalRetention.withoutWaiting(config.directory());
+        keptData = new KeptDataMonitor(config, counters);
         last = journal.recovered().end();
         segmentLast = journal.segment();
         triedNs = clock.nanoTime();
@@ -110,6 +118,7 @@ public final class CheckpointAgent implements Agent {
     @Override
     public void onStart() {
         Background.enter(REST_US, () -> journal.lengthAfter(last) >= HURRY_FACTOR * backlogLimit());
+        keptData.update(clock.nanoTime());
     }
 
     @Override
@@ -121,6 +130,7 @@ public final class CheckpointAgent implements Agent {
         if (isTrimming) {
             // Retention may take hours, so checkpoints continue between its steps.
             isTrimming = trim();
+            keptData.update(nowNs);
             return 1;
         }
         return 0;
@@ -130,8 +140,11 @@ public final class CheckpointAgent implements Agent {
         final long synced = journal.syncedPosition();
         final boolean isBacklogLong = synced > last.position() && journal.lengthAfter(last) >= backlogLimit();
         if (nowNs - triedNs < INTERVAL_NS) {
+            final boolean isOutgrown = nowNs - triedNs >= GROWTH_INTERVAL_NS
+                    && hasGrown()
+                    && journal.lengthAfter(last) >= checkpointLengthMax();
             // Back-to-back checkpoints would leave retention no time.
-            return isBacklogLong && !isMissed && !isTrimming;
+            return (isBacklogLong || isOutgrown) && !isMissed && !isTrimming;
         }
         return isBacklogLong || last.isOverdue(synced) || isRetentionDue(nowNs);
     }
@@ -140,7 +153,11 @@ public final class CheckpointAgent implements Agent {
      * A checkpoint of many resources is itself long, and is worth writing only for at least as many bytes of records.
      */
     private long backlogLimit() {
-        return Math.max(backlogLengthMax, (long) last.resources() * JournalLimits.RESOURCE_LENGTH_MAX);
+        return Math.max(backlogLengthMax, checkpointLengthMax());
+    }
+
+    private long checkpointLengthMax() {
+        return (long) last.resources() * JournalLimits.RESOURCE_LENGTH_MAX;
     }
 
     private int writeCheckpoint(final long nowNs) {
@@ -154,7 +171,7 @@ public final class CheckpointAgent implements Agent {
             if (Thread.currentThread().isInterrupted()) {
                 return 0;
             }
-            onMissed.run();
+            counters.countMissedCheckpoint();
             errors.onError(e);
             if (!isMissed) {
                 LOGGER.warn(
@@ -166,16 +183,22 @@ public final class CheckpointAgent implements Agent {
         }
         // Also after a failed checkpoint: retention may free the space that the next one needs.
         isTrimming = config.isTrimmed();
+        if (!isTrimming) {
+            // A command may have applied retention.
+            keptData.update(nowNs);
+        }
         triedNs = clock.nanoTime();
         return 1;
     }
 
     /** Returns whether enough was written, or enough time has passed, that retention may have history to remove. */
     private boolean isRetentionDue(final long nowNs) {
+        return hasGrown() || nowNs - writtenNs >= config.retainedNs() / AGE_SHARE || isSpaceNeeded();
+    }
+
+    private boolean hasGrown() {
         final int segments = journal.segment() - segmentLast;
-        return segments > 0 && segments * config.segmentLength() >= config.retainedBytes() / GROWTH_SHARE
-                || nowNs - writtenNs >= config.retainedNs() / GROWTH_SHARE
-                || isSpaceNeeded();
+        return segments > 0 && segments * config.segmentLength() >= config.retainedBytes() / GROWTH_SHARE;
     }
 
     /**
@@ -188,7 +211,6 @@ public final class CheckpointAgent implements Agent {
     /** Removes some old history. Returns false if there is no more. */
     private boolean trim() {
         try {
-            final JournalRetention retention = new JournalRetention(config.directory());
             JournalRetention.Removed removed = retention.keepLast(config.retainedBytes(), TRIM_LENGTH);
             if (config.retainedNs() < JournalConfig.RETAINED_NS_ALL) {
                 final long sinceNs = retentionClock.at(wallNs(), clock.nanoTime()) - config.retainedNs();

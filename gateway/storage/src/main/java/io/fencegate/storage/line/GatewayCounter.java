@@ -81,7 +81,13 @@ public enum GatewayCounter {
     /** The gateway's process ID. */
     PID(5120, "pid", false, "process id"),
     /** Shows other processes that the event loop runs. */
-    HEARTBEAT(5121, "heartbeatMs", false, "time of the event loop's last heartbeat");
+    HEARTBEAT(5121, "heartbeatMs", false, "time of the event loop's last heartbeat"),
+
+    /** Bytes in the journal's kept files, which retention cannot remove. */
+    KEPT_BYTES(5122, "keptBytes", false, "bytes of records that are kept beyond the retained history"),
+
+    /** The retention limit in bytes, or 0 if there is none. */
+    RETAIN_BYTES(5123, "retainBytes", false, "limit on the retained history, or 0");
 
     static final long LONG_CYCLE_NS = 1_000_000;
 

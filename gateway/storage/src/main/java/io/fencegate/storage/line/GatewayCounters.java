@@ -1,5 +1,6 @@
 package io.fencegate.storage.line;
 
+import io.fencegate.storage.durability.CheckpointCounters;
 import io.aeron.Aeron;
 import io.fencegate.core.fence.FenceTable;
 import io.fencegate.core.grant.Verdict;
@@ -18,7 +19,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>Each counter has a single writer, and any thread may read it. The writer is the event loop, except for the
  * counters of the journal, checkpoints, keys, replays, refused logins and rejected clients, which their agents write.
  */
-public final class GatewayCounters implements Tally, JournalTally {
+public final class GatewayCounters implements CheckpointCounters, Tally, JournalTally {
     private final Map<GatewayCounter, AtomicCounter> counters = new EnumMap<>(GatewayCounter.class);
     private final Map<GatewayCounter, AtomicCounter[]> countersByVerdict = new EnumMap<>(GatewayCounter.class);
     private final AtomicCounter[] responses;
@@ -97,7 +98,13 @@ public final class GatewayCounters implements Tally, JournalTally {
         count(GatewayCounter.KEY_FAILURES);
     }
 
-    /** Counts a failed checkpoint. The checkpoint agent's thread. */
+    @Override
+    public void kept(final long keptLength, final long retainedLength) {
+        set(GatewayCounter.KEPT_BYTES, keptLength);
+        set(GatewayCounter.RETAIN_BYTES, retainedLength);
+    }
+
+    @Override
     public void countMissedCheckpoint() {
         count(GatewayCounter.CHECKPOINTS_MISSED);
     }

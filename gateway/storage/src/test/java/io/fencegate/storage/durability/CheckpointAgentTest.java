@@ -1,5 +1,10 @@
 package io.fencegate.storage.durability;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +28,8 @@ class CheckpointAgentTest {
 
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[] {'a'});
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
+
+    private final Counters counters = new Counters();
 
     @TempDir
     private Path directory;
@@ -51,14 +58,10 @@ class CheckpointAgentTest {
 
     private int writeAndCountCheckpoints(final Journal journal, final JournalConfig config) {
         final CheckpointAgent agent =
-                new CheckpointAgent(journal, config, Assertions::fail, Assertions::fail, () -> 0, BACKLOG_LENGTH_MAX);
-        final CRC32C crc = new CRC32C();
-        crc.update(payload.byteArray());
+                new CheckpointAgent(journal, config, counters, Assertions::fail, () -> 0, BACKLOG_LENGTH_MAX);
         int checkpoints = 0;
         for (int sequence = 1; sequence <= WRITES; sequence++) {
-            journal.tend(0);
-            journal.seal();
-            journal.appender().appendAccepted(0, 1, sequence, (int) crc.getValue(), payload, 0, PAYLOAD_LENGTH);
+            write(journal, sequence);
             if (sequence % 10 == 0) {
                 journal.sync();
                 checkpoints += agent.doWork();
@@ -66,6 +69,62 @@ class CheckpointAgentTest {
             }
         }
         return checkpoints;
+    }
+
+    @Test
+    void keptDataAboveTheLimitIsPublishedAndNamedOnceAnHour() {
+        final JournalConfig config =
+                new JournalConfig(directory, 1 << 20, 0, 64 << 10).withRetained(1 << 20, Long.MAX_VALUE);
+        final AtomicLong nowNs = new AtomicLong();
+        try (OffHeapFenceTable fences = newTable();
+                Journal journal = Journal.open(config, recovery(fences))) {
+            final CheckpointAgent agent = new CheckpointAgent(journal, config, counters, Assertions::fail, nowNs::get);
+            journal.appender().appendFenceRaised(0, 1, 1, 0, name, 0, name.capacity());
+            journal.appender().appendTrimmed(0, 1, 0);
+            for (int sequence = 1; sequence <= WRITES; sequence++) {
+                write(journal, sequence);
+            }
+            journal.sync();
+            assertEquals(0, agent.doWork(), "not within a second of the last checkpoint");
+            nowNs.set(TimeUnit.SECONDS.toNanos(1));
+            while (agent.doWork() > 0) {}
+        }
+        assertEquals(1 << 20, counters.retainedLength);
+        assertTrue(counters.keptLength > 80 * PAYLOAD_LENGTH, "keptLength=" + counters.keptLength);
+
+        final List<String> warnings = new ArrayList<>();
+        final KeptDataMonitor monitor = new KeptDataMonitor(config, counters, warnings::add);
+        monitor.update(0);
+        monitor.update(KeptDataMonitor.WARNING_INTERVAL_NS - 1);
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).matches(".* largest=\\[a \\(\\d{7}\\)]; see fencegate list.*"), warnings::toString);
+        monitor.update(KeptDataMonitor.WARNING_INTERVAL_NS);
+        new KeptDataMonitor(config.withRetained(1 << 30, Long.MAX_VALUE), counters, warnings::add).update(0);
+        assertEquals(2, warnings.size());
+    }
+
+    private void write(final Journal journal, final int sequence) {
+        final CRC32C crc = new CRC32C();
+        crc.update(payload.byteArray());
+        journal.tend(0);
+        journal.seal();
+        journal.appender().appendAccepted(0, 1, sequence, (int) crc.getValue(), payload, 0, PAYLOAD_LENGTH);
+    }
+
+    private static final class Counters implements CheckpointCounters {
+        private long keptLength;
+        private long retainedLength;
+
+        @Override
+        public void countMissedCheckpoint() {
+            Assertions.fail("a checkpoint was missed");
+        }
+
+        @Override
+        public void kept(final long kept, final long retained) {
+            keptLength = kept;
+            retainedLength = retained;
+        }
     }
 
     private Journal start(final JournalConfig config, final OffHeapFenceTable fences, final boolean isMember) {
