@@ -78,6 +78,11 @@ public final class JournalCheckpoint {
     private static Checkpoint advance(final JournalDirectory directory, final FenceLogFiles fenceLog) {
         try (QueueRecordSource records = new QueueRecordSource(directory, fenceLog.journalId(), false);
                 FenceLedger table = new FenceLedger(new SecureRandom().nextLong())) {
+            if (fenceLog.isOutdated()
+                    && fenceLog.syncedPosition() <= fenceLog.checkpoint().position()) {
+                // Otherwise each step of retention would count the offsets again.
+                return CheckpointOrder.rewrite(fenceLog, table, fenceLog.replacement());
+            }
             return CheckpointOrder.advance(
                     fenceLog, records, fenceLog.journalId(), fenceLog.syncedPosition(), table, fenceLog.replacement());
         }

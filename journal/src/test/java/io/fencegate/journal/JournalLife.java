@@ -35,7 +35,8 @@ final class JournalLife implements AutoCloseable {
     private static final int RECORDS_OFFSET = 128 << 10;
 
     /** An accepted write. */
-    private record Write(int handle, long token, long sequence, long generation, long position, long locator, int batchIndex) {
+    private record Write(
+            int handle, long token, long sequence, long generation, long position, long locator, int batchIndex) {
         @Override
         public String toString() {
             return " last=" + token + "/" + sequence + " at " + generation + "/" + position;
@@ -162,7 +163,8 @@ final class JournalLife implements AutoCloseable {
         if (isBatch) {
             batchEnds.put(journal.position() - count + 1, journal.position());
         }
-        done.add((isBatch ? "batch r" : "write r") + handle + " " + count + " times " + bytes.length + " bytes up to " + journal.position());
+        done.add((isBatch ? "batch r" : "write r") + handle + " " + count + " times " + bytes.length + " bytes up to "
+                + journal.position());
     }
 
     private Write last(final int handle) {
@@ -231,7 +233,8 @@ final class JournalLife implements AutoCloseable {
         journal.close();
         final Write damaged =
                 writes.isEmpty() || chance.nextBoolean() ? null : writes.get(chance.nextInt(writes.size()));
-        final long position = damaged == null ? 2 + chance.nextInt((int) journal.position()) : damaged.position - damaged.batchIndex;
+        final long position =
+                damaged == null ? 2 + chance.nextInt((int) journal.position()) : damaged.position - damaged.batchIndex;
         final Path before = root.resolve("before");
         JournalFloorTest.copy(directory, before);
         try {
@@ -309,8 +312,11 @@ final class JournalLife implements AutoCloseable {
             final Write last = last(handle);
             expected.add("r" + handle + " token=" + fences.get(handle) + (last == null ? "" : last));
             final int counted = handle;
-            final List<Write> own = writes.stream().filter(write -> write.handle == counted).toList();
-            assertEquals("0.." + own.size() + "@" + (own.isEmpty() ? 0 : own.get(0).position), rig.offsets.get("r" + handle));
+            final List<Write> own =
+                    writes.stream().filter(write -> write.handle == counted).toList();
+            assertEquals(
+                    "0.." + own.size() + "@" + (own.isEmpty() ? 0 : own.get(0).position),
+                    rig.offsets.get("r" + handle));
         }
         if (!expected.equals(rig.told)) {
             throw new AssertionError("expected=" + expected + " told=" + rig.told);

@@ -17,8 +17,8 @@ class JournalLivesTest {
     private static final long COUNT_OF_BUILD = 3;
     private static final long FROM = Long.getLong("lives.from", 4);
     private static final long COUNT = Long.getLong("lives.count", COUNT_OF_BUILD);
-    private static final List<String> KINDS =
-            List.of("raise", "write", "batch", "sync", "checkpoint", "retain", "kill", "power", "broken", "cut", "start");
+    private static final List<String> KINDS = List.of(
+            "raise", "write", "batch", "sync", "checkpoint", "retain", "kill", "power", "broken", "cut", "start");
 
     @TempDir
     Path temporary;

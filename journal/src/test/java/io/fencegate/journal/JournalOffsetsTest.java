@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,6 +142,30 @@ class JournalOffsetsTest {
         assertNull(JournalVerifier.verify(path).violation());
     }
 
+    @Test
+    void anOldCheckpointIsUpgradedEvenIfNoSyncedRecordFollowsIt() throws IOException {
+        restoreGolden(3);
+        final JournalDirectory directory = new JournalDirectory(path);
+        final Path log = directory.fenceLog(directory.checkpointLast());
+        final UnsafeBuffer bytes = new UnsafeBuffer(Files.readAllBytes(log));
+        // Sets both slots to the checkpoint's position, as after a start that was killed.
+        for (final int slot : new int[] {512, 1024}) {
+            bytes.putLong(slot + 24, 21);
+            final CRC32C crc = new CRC32C();
+            crc.update(bytes.byteArray(), slot + 4, 36);
+            bytes.putInt(slot, (int) crc.getValue());
+        }
+        Files.write(log, bytes.byteArray());
+
+        assertEquals(21, JournalCheckpoint.write(path, 0).position());
+        try (FenceLogFiles files = FenceLogFiles.open(directory)) {
+            assertFalse(files.isOutdated());
+        }
+        assertNull(JournalVerifier.verify(path).violation());
+        rig.openTold(path).close();
+        assertEquals("0..19@3", rig.offsets.get(ORDERS));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void damagedOldHistoryDoesNotPreventAStartAndIsNeverNumberedFromZero(final boolean isMissing) throws IOException {
@@ -184,7 +209,8 @@ class JournalOffsetsTest {
     }
 
     /** Starts a member, and appends one assignment of its leader. */
-    private void assign(final int handle, final long token, final long trimmed, final long next, final long incarnation) {
+    private void assign(
+            final int handle, final long token, final long trimmed, final long next, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(JournalLimits.FENCE_LENGTH_MAX));
         final RecordView record = new RecordView();
         try (Journal journal = Journal.resume(JournalRig.config(path), rig)) {
@@ -261,7 +287,8 @@ class JournalOffsetsTest {
 
     private void unpack(final String sample) throws IOException, InterruptedException {
         final Path archive = ROOT.resolve("gateway/verification/released/" + sample + ".tar.gz");
-        final Process tar = new ProcessBuilder("tar", "xzf", archive.toString(), "--no-same-owner", "-C", path.toString())
+        final Process tar = new ProcessBuilder(
+                        "tar", "xzf", archive.toString(), "--no-same-owner", "-C", path.toString())
                 .inheritIO()
                 .start();
         assertEquals(0, tar.waitFor());

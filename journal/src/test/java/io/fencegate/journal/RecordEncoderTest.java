@@ -82,8 +82,7 @@ class RecordEncoderTest {
             buffer.putShort(VERSION_FIELD, (short) version);
             for (int length = 0; length <= whole + 4; length++) {
                 buffer.putInt(LENGTH_FIELD, length);
-                final boolean isValid =
-                        version == 1 && length == 80 || version >= 2 && version <= 4 && length == whole;
+                final boolean isValid = version == 1 && length == 80 || version >= 2 && version <= 4 && length == whole;
                 assertEquals(isValid ? length : 0, decode(length), "version=" + version + " length=" + length);
                 assertEquals(isValid && version > 1 ? "a:1" : "", record.label());
             }

@@ -195,7 +195,10 @@ class AuditTest implements RecoveryHandler {
         audit(0, "--verify");
 
         final Path drawing = directory.resolve("timeline.svg");
-        assertEquals(0, InProcess.run("timeline", directory.toString(), "--out", drawing.toString()).exitCode());
+        assertEquals(
+                0,
+                InProcess.run("timeline", directory.toString(), "--out", drawing.toString())
+                        .exitCode());
         final String svg = Files.readString(drawing);
         assertTrue(svg.contains("position=8 offset=3 batchIndex=1 batchCount=2"), svg);
         assertTrue(svg.contains("snapshot chunk sequence=5") && svg.contains("trim offsetBefore=4"), svg);

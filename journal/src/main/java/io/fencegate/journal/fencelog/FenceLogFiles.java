@@ -140,6 +140,11 @@ public final class FenceLogFiles implements EntrySource, AutoCloseable {
         return checkpoint.hasOffsets() || upgrade != null;
     }
 
+    /** Returns whether the checkpoint is from a release that stored no offsets. */
+    public boolean isOutdated() {
+        return !checkpoint.hasOffsets();
+    }
+
     /**
      * Declares that the caller needs no offsets. Otherwise {@link #nextResource} reads the whole journal to count them,
      * if the checkpoint is from an earlier release. Call it before the first resource is read.

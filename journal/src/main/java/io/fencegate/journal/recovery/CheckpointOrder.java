@@ -63,6 +63,19 @@ public final class CheckpointOrder {
     }
 
     /**
+     * Writes a checkpoint again in this release's format, without advancing it.
+     *
+     * @param fenceLog the checkpoint and fence log, still unread
+     * @param table an empty table
+     * @throws JournalCorruptException if the checkpoint is damaged; nothing is changed
+     */
+    public static Checkpoint rewrite(final EntrySource fenceLog, final FenceLedger table, final CheckpointSteps steps) {
+        FenceLogReplay.restore(fenceLog, table);
+        steps.put(fenceLog.fileNumber(), fenceLog.checkpoint(), table);
+        return fenceLog.checkpoint();
+    }
+
+    /**
      * Rebuilds a checkpoint in memory, by replaying the records from the start of history to {@code syncedPosition}.
      *
      * @param history every resource's state at the start of history, still unread

@@ -199,7 +199,8 @@ public final class RecordChain {
         if (defect == null) {
             batchEnd = position + 1 + rest;
         } else {
-            endGeneration("an atomic batch is incomplete: records=" + (rest + 1) + " intact=" + distance + "; " + defect);
+            endGeneration(
+                    "an atomic batch is incomplete: records=" + (rest + 1) + " intact=" + distance + "; " + defect);
         }
     }
 

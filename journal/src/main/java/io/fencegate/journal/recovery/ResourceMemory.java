@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +------------------------------+------------------------------+
  * 32|         lastLocator          |        lastGeneration        |
  *   +---------------+--------------+------------------------------+
- * 48|lastPayloadCrc |  runningCrc  |          nameOffset          |
+ * 48|lastPayloadCrc |  runningCrc  |          offsetNext          |  a write touches only these 64 bytes
  *   +---------------+--------------+------------------------------+
  * 64|           clientId           |             seal             |
  *   +------------------------------+------------------------------+
@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +------------------------------+------------------------------+
  * 96|          loggedSeal          |        reclaimedToken        |  negative while only the fence log has that reclaim
  *   +------------------------------+------------------------------+
- *112|          offsetNext          |         incarnation          |
+ *112|          nameOffset          |         incarnation          |
  *   +------------------------------+------------------------------+
  *128|        offsetTrimmed         |         kept: 0 or 1         |
  *   +------------------------------+------------------------------+
@@ -43,18 +43,18 @@ final class ResourceMemory implements AutoCloseable {
     static final int LAST_GENERATION = 40;
     static final int LAST_PAYLOAD_CRC = 48;
     static final int RUNNING_CRC = 52;
+    static final int OFFSET_NEXT = 56;
     static final int CLIENT_ID = 64;
     static final int SEAL = 72;
     static final int LOGGED_TOKEN = 80;
     static final int LOGGED_CLIENT_ID = 88;
     static final int LOGGED_SEAL = 96;
     static final int RECLAIMED_TOKEN = 104;
-    static final int OFFSET_NEXT = 112;
     static final int INCARNATION = 120;
     static final int OFFSET_TRIMMED = 128;
     static final int KEPT = 136;
 
-    private static final int NAME_OFFSET = 56;
+    private static final int NAME_OFFSET = 112;
     private static final int SLOT_LENGTH = 144;
     private static final long BUCKETS_INITIAL = 1 << 10;
     private static final long NAMES_SLACK = 64 << 10;

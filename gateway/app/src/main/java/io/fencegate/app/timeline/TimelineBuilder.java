@@ -101,9 +101,12 @@ final class TimelineBuilder implements RecordHandler {
         final long offset = reader.offset(write);
         return (write.isDeletion() ? "deletion " : "")
                 + ((write.flags() & RecordView.FLAG_CHUNK) == 0 ? "" : "snapshot chunk ")
-                + "sequence=" + write.sequence() + " length=" + write.bytes().capacity() + " position=" + write.position()
+                + "sequence=" + write.sequence() + " length=" + write.bytes().capacity() + " position="
+                + write.position()
                 + (offset < 0 ? "" : " offset=" + offset)
-                + (write.batchCount() > 1 ? " batchIndex=" + write.batchIndex() + " batchCount=" + write.batchCount() : "");
+                + (write.batchCount() > 1
+                        ? " batchIndex=" + write.batchIndex() + " batchCount=" + write.batchCount()
+                        : "");
     }
 
     private void onRefusal(final RecordView refusal) {
